@@ -9,7 +9,7 @@ import java.util.List;
 /**
  * Inspects the event handlers of a log, and retries or skips their failed events. It needs only the
  * log, so it works in any process. All methods throw {@link EventLogException} if the log fails.
- * {@link WorkerAdmin} can also reset and delete handlers.
+ * {@link WorkerAdmin} can also measure the lag in time, and reset and delete handlers.
  */
 public final class HandlerAdmin {
 
@@ -47,6 +47,11 @@ public final class HandlerAdmin {
    */
   public Stuck retry(String handler, String stream) {
     return admin.retry(handler, stream);
+  }
+
+  /** Like {@link #retry}, but for every stream that is stuck now. */
+  public List<Stuck> retryAll(String handler) {
+    return admin.retryAll(handler);
   }
 
   /**

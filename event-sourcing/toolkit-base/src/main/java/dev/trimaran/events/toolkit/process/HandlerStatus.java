@@ -1,5 +1,6 @@
 package dev.trimaran.events.toolkit.process;
 
+import dev.trimaran.events.toolkit.status.Lag;
 import java.time.Instant;
 import java.util.List;
 
@@ -11,10 +12,7 @@ import java.util.List;
  *     after a crash
  * @param updated when the checkpoint was written; an idle handler does not write it
  * @param position the log position of the next event to read
- * @param lag the number of events of the handler's types from that position on. If they exceed one
- *     page of at most 1,000 events, the rest of the log is counted regardless of type. Earlier
- *     events that wait in stuck streams are not included, and a stream that is catching up after a
- *     successful retry counts as one event
+ * @param lag the number of events that wait; see {@link Lag#events}
  * @param stuck the streams that are stuck, each with its failed event, and the streams whose call
  *     has run for longer than the lease
  */

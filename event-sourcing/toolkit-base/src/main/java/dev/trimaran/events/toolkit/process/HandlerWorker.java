@@ -2,6 +2,7 @@ package dev.trimaran.events.toolkit.process;
 
 import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.log.Timeouts;
+import dev.trimaran.events.toolkit.status.Lag;
 import dev.trimaran.events.toolkit.status.WorkerException;
 import dev.trimaran.events.toolkit.worker.RunningWorker;
 import dev.trimaran.events.toolkit.worker.Worker;
@@ -65,6 +66,16 @@ public final class HandlerWorker implements AutoCloseable {
   /** Returns whether this instance holds the lease, rather than being a standby. */
   public boolean isActive() {
     return running.runner().worker().query(WorkerCore::isActive);
+  }
+
+  /**
+   * Measures the lag now, whichever instance is active. The result is empty if there is no
+   * checkpoint, or if {@link WorkerAdmin#lag} is empty.
+   *
+   * @throws EventLogException if the log is unavailable
+   */
+  public Optional<Lag> lag() {
+    return LogAdapter.lagOf(running.runner().worker());
   }
 
   /**

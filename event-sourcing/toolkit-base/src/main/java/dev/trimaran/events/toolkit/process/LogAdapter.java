@@ -12,6 +12,7 @@ import dev.trimaran.events.toolkit.worker.core.Result;
 import dev.trimaran.events.toolkit.worker.core.Settings;
 import java.lang.System.Logger.Level;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,16 @@ abstract class LogAdapter implements Adapter {
 
   Worker newWorker() {
     return new Worker(this, clock, ConcurrentHashMap.newKeySet());
+  }
+
+  /** Measures the lag from the state of the active instance, or else from the checkpoint. */
+  static Optional<Lag> lagOf(Worker worker) {
+    var adapter = (LogAdapter) worker.adapter();
+    long nowUs = WorkerClock.micros(adapter.clock.wall().instant());
+    return worker
+        .query(core -> core.remaining(nowUs).filter(unused -> core.isActive()))
+        .map(remaining -> LagMeter.measure(adapter.log(), adapter.clock, remaining))
+        .or(() -> StoredWorker.read(adapter.streams).flatMap(stored -> stored.lag(adapter.clock)));
   }
 
   @Override

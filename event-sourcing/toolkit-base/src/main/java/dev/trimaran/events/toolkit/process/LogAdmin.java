@@ -1,85 +1,67 @@
 package dev.trimaran.events.toolkit.process;
 
+import dev.trimaran.base.Checks;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
+import dev.trimaran.events.toolkit.status.Lag;
+import dev.trimaran.events.toolkit.worker.WorkerClock;
 import dev.trimaran.events.toolkit.worker.core.Coverage;
 import dev.trimaran.events.toolkit.worker.core.StoredBacklog;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** Controls the event handlers or the process managers of a log. */
 record LogAdmin(EventLog log, WorkerLog.Kind kind) implements WorkerAdmin {
 
-  private record Stored(
-      WorkerLog streams,
-      Instant updated,
-      ProcessProgress progress,
-      ProcessProgress.Details details,
-      List<StoredBacklog> backlogs) {
-
-    WorkerStatus status() {
-      List<Stuck> stuck = WorkerLog.explained(backlogs);
-      long position = details.coverage(progress.position(), details.types()).readFrom();
-      // Earlier releases do not record the types of a process manager.
-      OptionalLong lag =
-          details.types().isEmpty()
-              ? OptionalLong.empty()
-              : OptionalLong.of(
-                  streams.unread(details.types(), position) + backlogs.size() - stuck.size());
-      return new WorkerStatus(
-          streams.name(),
-          !progress.owner().isEmpty(),
-          Optional.of(updated),
-          position,
-          lag,
-          stuck,
-          details.hung(),
-          details.missed().keySet().stream()
-              .filter(type -> !details.types().contains(type))
-              .sorted()
-              .toList());
-    }
+  private Optional<StoredWorker> find(String name) {
+    return StoredWorker.read(new WorkerLog(log, kind, name));
   }
 
-  private Optional<Stored> find(String name) {
-    var streams = new WorkerLog(log, kind, name);
-    return streams.lease().events().stream()
-        .findFirst()
-        .map(event -> {
-          var progress = WorkerLog.decode(event, ProcessProgress.class);
-          WorkerLog.State state = streams.state();
-          var details =
-              Objects.requireNonNullElse(
-                  progress.details(), ProcessProgress.Details.of(state.types(), Map.of()));
-          return new Stored(
-              streams, event.created(), progress, details, WorkerLog.backlogs(progress, state));
-        });
+  private Stream<StoredWorker> all() {
+    return WorkerLog.names(log, kind).stream().flatMap(name -> find(name).stream());
   }
 
-  private Stored get(String name) {
+  private StoredWorker get(String name) {
     return find(name)
         .orElseThrow(() ->
             new IllegalArgumentException(
                 "the log has no %s named %s, only %s"
-                    .formatted(kind.word, name, list().stream().map(WorkerStatus::name).toList())));
+                    .formatted(
+                        kind.word, name, all().map(each -> each.streams().name()).toList())));
   }
 
   @Override
   public List<WorkerStatus> list() {
-    return WorkerLog.names(log, kind).stream()
-        .flatMap(name -> find(name).stream())
-        .map(Stored::status)
-        .toList();
+    return all().map(StoredWorker::status).toList();
   }
 
   @Override
   public WorkerStatus status(String name) {
     return get(name).status();
+  }
+
+  @Override
+  public Optional<Lag> lag(String name) {
+    return get(name).lag(WorkerClock.SYSTEM);
+  }
+
+  @Override
+  public List<PendingDeadline> deadlines(String name, Instant dueBy, int limit) {
+    Checks.argument(limit >= 0, "the limit of deadlines must not be negative");
+    return get(name).deadlines(dueBy, limit);
+  }
+
+  @Override
+  public List<Stuck> retryAll(String name) {
+    StoredWorker stored = get(name);
+    List<StoredBacklog> stuck = stored.stuck();
+    if (!stuck.isEmpty()) {
+      stored.request(stuck, false);
+    }
+    return WorkerLog.explained(stuck);
   }
 
   @Override
@@ -93,10 +75,10 @@ record LogAdmin(EventLog log, WorkerLog.Kind kind) implements WorkerAdmin {
   }
 
   private Stuck request(String name, String key, boolean skip) {
-    Stored stored = get(name);
+    StoredWorker stored = get(name);
     StoredBacklog stuck =
-        stored.backlogs().stream()
-            .filter(each -> each.key().equals(key) && each.reason() != null)
+        stored.stuck().stream()
+            .filter(each -> each.key().equals(key))
             .findFirst()
             .orElseThrow(() ->
                 new IllegalArgumentException(
@@ -111,13 +93,13 @@ record LogAdmin(EventLog log, WorkerLog.Kind kind) implements WorkerAdmin {
               + key
               + " that could be skipped: retry the process first");
     }
-    stored.streams().request(new WorkerLog.Request(key, stuck.position(), skip, stuck.input()));
+    stored.request(List.of(stuck), skip);
     return WorkerLog.explained(List.of(stuck)).getFirst();
   }
 
   @Override
   public void reset(String name) {
-    Stored stored = get(name);
+    StoredWorker stored = get(name);
     List<String> types = stored.details().types();
     // After a rollback, the events of the missed types still wait for the definition that follows
     // them.
@@ -138,7 +120,7 @@ record LogAdmin(EventLog log, WorkerLog.Kind kind) implements WorkerAdmin {
 
   @Override
   public void delete(String name) {
-    Stored stored = get(name);
+    StoredWorker stored = get(name);
     WorkerLog streams = stored.streams();
     FinishedSteps.keep(streams, stored.progress());
     streams.discardRequests();
@@ -167,6 +149,6 @@ record LogAdmin(EventLog log, WorkerLog.Kind kind) implements WorkerAdmin {
       throw StepErasure.unsupported();
     }
     return new StepErasure(
-        new WorkerLog(log, kind, name), find(name).map(Stored::progress).orElse(null), force);
+        new WorkerLog(log, kind, name), find(name).map(StoredWorker::progress).orElse(null), force);
   }
 }

@@ -295,7 +295,8 @@ abstract class LogSession implements Adapter.CallingSession {
             own.resuming().stream().map(Stuck::key).toList(),
             hung,
             evidence,
-            Deployment.of(versions, checkpoint, coverage, processes));
+            Deployment.of(versions, checkpoint, coverage, processes),
+            streams.kind() == WorkerLog.Kind.PROCESS ? checkpoint.overdue() : null);
     return new ProcessProgress(
         owner,
         checkpoint.coverage().position(),

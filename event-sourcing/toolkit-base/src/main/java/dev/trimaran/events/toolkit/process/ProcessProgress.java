@@ -3,6 +3,7 @@ package dev.trimaran.events.toolkit.process;
 import dev.trimaran.events.toolkit.status.HungCall;
 import dev.trimaran.events.toolkit.worker.core.Checkpoint;
 import dev.trimaran.events.toolkit.worker.core.Coverage;
+import dev.trimaran.events.toolkit.worker.core.Overdue;
 import dev.trimaran.events.toolkit.worker.core.StoredBacklog;
 import dev.trimaran.events.toolkit.worker.core.Versions;
 import dev.trimaran.events.toolkit.worker.core.Waiting;
@@ -48,6 +49,7 @@ record ProcessProgress(
    * @param inputs the ID of each stuck process's failed input
    * @param resuming the processes in {@code stuck} that are catching up
    * @param deployment null unless a holder of release 0.6.0 or later wrote the checkpoint
+   * @param overdue null unless such a holder has counted the deadlines
    */
   record Details(
       List<String> types,
@@ -58,7 +60,8 @@ record ProcessProgress(
       List<String> resuming,
       List<HungCall> hung,
       @Nullable Evidence evidence,
-      @Nullable Deployment deployment) {
+      @Nullable Deployment deployment,
+      @Nullable Overdue overdue) {
 
     Versions versions() {
       return deployment == null ? Versions.UNKNOWN : new Versions(deployment.versions());
@@ -81,12 +84,12 @@ record ProcessProgress(
 
     Details withMissed(Map<String, Long> other) {
       return new Details(
-          types, other, dueUs, nextRequest, inputs, resuming, hung, evidence, deployment);
+          types, other, dueUs, nextRequest, inputs, resuming, hung, evidence, deployment, overdue);
     }
 
     /** Returns the details of a checkpoint that no instance of this release has loaded yet. */
     static Details of(List<String> types, Map<String, Long> missed) {
-      return new Details(types, missed, 0, -1, Map.of(), List.of(), List.of(), null, null);
+      return new Details(types, missed, 0, -1, Map.of(), List.of(), List.of(), null, null, null);
     }
   }
 
@@ -139,7 +142,8 @@ record ProcessProgress(
     Deployment deployment =
         stored.deployment() == null ? null : stored.deployment().fallBack(safe, resumed.keySet());
     var earlier =
-        new Details(stored.types(), missed, 0, -1, inputs, resuming, List.of(), null, deployment);
+        new Details(
+            stored.types(), missed, 0, -1, inputs, resuming, List.of(), null, deployment, null);
     return new ProcessProgress(owner, safe, 0, safe, backlogs, earlier);
   }
 

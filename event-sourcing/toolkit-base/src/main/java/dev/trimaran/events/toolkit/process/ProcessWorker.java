@@ -6,6 +6,7 @@ import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.log.Timeouts;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
+import dev.trimaran.events.toolkit.status.Lag;
 import dev.trimaran.events.toolkit.status.WorkerException;
 import dev.trimaran.events.toolkit.worker.RunningWorker;
 import dev.trimaran.events.toolkit.worker.WorkerClock;
@@ -21,7 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Runs the processes of one {@link ProcessDefinition}. A process is one instance of a process
@@ -213,6 +214,16 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
     return running.runner().worker().query(WorkerCore::isActive);
   }
 
+  /**
+   * Measures the lag now, whichever instance is active. The result is empty if there is no
+   * checkpoint, or if {@link WorkerAdmin#lag} is empty.
+   *
+   * @throws EventLogException if the log is unavailable
+   */
+  public Optional<Lag> lag() {
+    return LogAdapter.lagOf(running.runner().worker());
+  }
+
   /** Same as {@link #isActive}. */
   public boolean isAtWork() {
     return isActive();
@@ -241,23 +252,58 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
    */
   public boolean retry(String key) {
     WorkerRunner runner = running.runner();
-    Function<WorkerCore, Optional<StoredBacklog>> find =
-        core -> core.backlogs().stream().filter(each -> each.key().equals(key)).findFirst();
+    Predicate<StoredBacklog> isOwn = backlog -> backlog.key().equals(key);
+    boolean wasStuck = retryMatching(runner, isOwn);
+    return wasStuck
+        && runner
+            .worker()
+            .query(core -> core.isWorking() && core.backlogs().stream().noneMatch(isOwn));
+  }
+
+  /**
+   * Like {@link #retry}, but for all stuck processes together.
+   *
+   * @return the processes that are stuck afterward
+   * @throws IllegalStateException if this worker is not active. {@link WorkerAdmin#retryAll} works
+   *     on any instance
+   */
+  public List<Stuck> retryAll() {
+    WorkerRunner runner = running.runner();
+    retryMatching(runner, backlog -> true);
+    throwFailure(runner);
+    List<Stuck> stuck = stuck();
+    if (!runner.worker().query(WorkerCore::isWorking)) {
+      throw new IllegalStateException(
+          "cannot retry the processes of "
+              + name()
+              + ", because this worker is not active: use WorkerAdmin.retryAll");
+    }
+    return stuck;
+  }
+
+  /** Retries the selected backlogs, and waits for the outcome. Returns false if there are none. */
+  private boolean retryMatching(WorkerRunner runner, Predicate<StoredBacklog> isSelected) {
     try {
       if (isStarted()) {
         runner.await(core -> core.handledBefore() >= 0 || isBlocked(core), Timeouts.MAX);
       }
-      StoredBacklog stuck = runner.worker().query(find).orElse(null);
-      if (stuck == null) {
+      List<StoredBacklog> selected =
+          runner.worker().query(WorkerCore::backlogs).stream().filter(isSelected).toList();
+      if (selected.isEmpty()) {
         return false;
       }
-      runner.accept(new WorkerInput.Retry(key, stuck.position(), stuck.input(), false));
-      runner.await(core -> !core.isRetrying(key) || isBlocked(core), Timeouts.MAX);
+      for (StoredBacklog each : selected) {
+        runner.accept(new WorkerInput.Retry(each.key(), each.position(), each.input(), false));
+      }
+      runner.await(
+          core ->
+              isBlocked(core) || selected.stream().noneMatch(each -> core.isRetrying(each.key())),
+          Timeouts.MAX);
       flush(runner, Timeouts.MAX);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
     throwFailure(runner);
-    return runner.worker().query(core -> core.isWorking() && find.apply(core).isEmpty());
+    return true;
   }
 }

@@ -165,7 +165,7 @@ final class StepErasure {
     unfinished.remove(process);
     StoredBacklog backlog = stuck.remove(process);
     if (backlog != null) {
-      streams.request(new WorkerLog.Request(process, backlog.position(), false, backlog.input()));
+      StoredWorker.read(streams).ifPresent(stored -> stored.request(List.of(backlog), false));
     }
     return true;
   }

@@ -2,6 +2,7 @@ package dev.trimaran.events.toolkit.process;
 
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.status.Lag;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,9 +12,8 @@ import java.util.Optional;
  *
  * <pre>{@code
  * WorkerAdmin admin = WorkerAdmin.processes(store.log());
- * for (Stuck stuck : admin.status("payment").stuck()) {
- *   admin.retry("payment", stuck.key());
- * }
+ * Duration age = admin.lag("payment").orElseThrow().age();
+ * List<Stuck> retried = admin.retryAll("payment");
  * }</pre>
  *
  * <p>Each method throws {@link IllegalArgumentException} if there is no worker with the given name.
@@ -43,6 +43,26 @@ public interface WorkerAdmin {
    */
   default Optional<Lag> lag(String name) {
     return Optional.empty();
+  }
+
+  /**
+   * Returns the pending deadlines of a process manager, soonest first. The cost grows with the
+   * number of all pending deadlines. Other kinds of worker have no deadlines.
+   *
+   * @param dueBy the latest due time to include: {@code Instant.now()} for the overdue deadlines,
+   *     or {@code Instant.MAX} for all
+   * @param limit the maximum number of deadlines to return, which must not be negative
+   */
+  default List<PendingDeadline> deadlines(String name, Instant dueBy, int limit) {
+    var unused = status(name);
+    return List.of();
+  }
+
+  /** Returns the pending deadlines of one process, soonest first. An unknown process has none. */
+  default List<PendingDeadline> deadlines(String name, String process) {
+    return deadlines(name, Instant.MAX, Integer.MAX_VALUE).stream()
+        .filter(deadline -> deadline.process().equals(process))
+        .toList();
   }
 
   /**

@@ -28,6 +28,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The streams of one event handler or process manager. See the module's {@code FORMATS.md}. */
@@ -77,7 +79,6 @@ record WorkerLog(EventLog log, Kind kind, String name) {
     }
   }
 
-  private static final int MAX_COUNTED_LAG = 1_000;
   private static final int MAX_REQUESTS = 10 * Settings.MAX_STUCK;
   private static final int MAX_ANNOUNCEMENTS = 1_000;
 
@@ -252,8 +253,28 @@ record WorkerLog(EventLog log, Kind kind, String name) {
 
   // ---- requests
 
-  void request(Request request) {
-    append(stream("requests"), request);
+  /**
+   * Appends requests. The stream keeps only its newest events, so the same append repeats the
+   * requests that it would evict although they are still needed.
+   */
+  void request(List<Request> requests, Predicate<Request> isNeeded) {
+    String stream = stream("requests");
+    List<Request> batch = new ArrayList<>(requests);
+    long next = newest(stream).last() + 1 - MAX_REQUESTS;
+    long evictedBefore = next + batch.size();
+    while (Math.max(0, next) < evictedBefore && batch.size() < MAX_REQUESTS / 2) {
+      int count = Math.clamp(evictedBefore - next, 1, Settings.MAX_STUCK);
+      Page page = log.read(Read.stream(stream).upToDate().from(Math.max(0, next)).atMost(count));
+      for (RecordedEvent event : page.events()) {
+        Request old = decode(event, Request.class);
+        if (event.revision() < evictedBefore && isNeeded.test(old)) {
+          batch.add(old);
+          evictedBefore++;
+        }
+      }
+      next = page.end() ? evictedBefore : page.next();
+    }
+    append(stream, batch.toArray());
   }
 
   /** Adds the requests from a revision on to a list, and returns the revision to continue from. */
@@ -289,12 +310,6 @@ record WorkerLog(EventLog log, Kind kind, String name) {
 
   // ---- reading
 
-  /** Returns the part of the {@linkplain HandlerStatus#lag lag} from a position on. */
-  long unread(List<String> types, long position) {
-    Page page = firstPage(Read.matching(query(types)).from(position).atMost(MAX_COUNTED_LAG));
-    return page.events().size() + (page.end() ? 0 : Math.max(0, page.last() + 1 - page.next()));
-  }
-
   /** Returns the first page that has an event or reaches the end. */
   Page firstPage(Read read) {
     Page page = log.read(read);
@@ -308,8 +323,8 @@ record WorkerLog(EventLog log, Kind kind, String name) {
     return firstPage(Read.stream(stream).upToDate().backwards().atMost(1));
   }
 
-  private long append(String stream, Object value) {
-    if (log.append(new Append(List.of(write(stream, value)), null))
+  private long append(String stream, Object... values) {
+    if (log.append(new Append(List.of(write(stream, values)), null))
         instanceof AppendResult.Written written) {
       return written.position();
     }
@@ -318,11 +333,13 @@ record WorkerLog(EventLog log, Kind kind, String name) {
         "the stream " + stream + " was permanently deleted: rename " + label());
   }
 
-  private static StreamAppend write(String stream, Object value) {
+  private static StreamAppend write(String stream, Object... values) {
     return new StreamAppend(
         stream,
         ExpectedRevision.ANY,
-        List.of(JSON.write(UUID.randomUUID(), value, EventContext.NONE)));
+        Stream.of(values)
+            .map(value -> JSON.write(UUID.randomUUID(), value, EventContext.NONE))
+            .toList());
   }
 
   /** Returns the stream's last revision. */

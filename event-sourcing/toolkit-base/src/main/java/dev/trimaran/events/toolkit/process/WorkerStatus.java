@@ -14,8 +14,8 @@ import java.util.OptionalLong;
  * @param updated when the checkpoint was written, which an idle worker does not do; empty for a
  *     projection
  * @param position the log position of the next event to read
- * @param lag see {@link HandlerStatus#lag}; empty for a projection, whose database does not have
- *     the log
+ * @param lag the number of events and overdue deadlines that wait now, if it is known. {@link
+ *     WorkerAdmin#lag} has the details
  * @param stuck the streams or processes that are stuck, each with its failed input
  * @param hung the calls that have run for longer than the lease
  * @param missedTypes the event types that another definition has followed, and whose events wait

@@ -24,7 +24,7 @@ class ProcessProgressTest {
             .evidenceForNext(after, null, null);
     var second =
         new ProcessProgress.Details(
-            TYPES, Map.of(), 0, -1, Map.of(), List.of(), List.of(), evidence, null);
+            TYPES, Map.of(), 0, -1, Map.of(), List.of(), List.of(), evidence, null, null);
     return new ProcessProgress("", 200, 200, 200, WorkerLog.stuck(after), second).fallBack();
   }
 

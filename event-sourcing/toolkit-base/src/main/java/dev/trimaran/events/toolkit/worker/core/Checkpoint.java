@@ -16,7 +16,8 @@ public record Checkpoint(
     @Nullable Waiting waiting,
     long timersFrom,
     long settledBefore,
-    long dueUs) {
+    long dueUs,
+    Overdue overdue) {
 
   /** Returns the position before which all events are handled. */
   public long handledBefore() {

@@ -1,5 +1,6 @@
 package dev.trimaran.events.toolkit.worker.core;
 
+import java.util.Objects;
 import java.util.TreeMap;
 
 /** Counts the overdue deadlines. Each count visits only the due times since the previous count. */
@@ -32,6 +33,13 @@ final class DueCount {
     }
     countedUs = timeUs;
     return count;
+  }
+
+  Overdue summary(long timeUs) {
+    return new Overdue(
+        at(timeUs),
+        byTimeUs.isEmpty() ? Settings.NEVER : byTimeUs.firstKey(),
+        Objects.requireNonNullElse(byTimeUs.higherKey(timeUs), Settings.NEVER));
   }
 
   private long between(long afterUs, long untilUs) {

@@ -274,7 +274,8 @@ final class Tenure {
         holds.waiting(),
         timers.oldestPosition(position),
         settled,
-        dueUs());
+        dueUs(),
+        timers.overdue(step.wallUs));
   }
 
   /** Returns the basis of the lag. The tenure must be loaded. */

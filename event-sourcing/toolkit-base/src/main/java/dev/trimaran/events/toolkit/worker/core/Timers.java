@@ -33,6 +33,10 @@ final class Timers {
     return dueCount.at(timeUs);
   }
 
+  Overdue overdue(long timeUs) {
+    return dueCount.summary(timeUs);
+  }
+
   /** Returns the earliest deadline that is due at or before the given time, omitting busy keys. */
   @Nullable Item due(long timeUs, Predicate<String> isBusy) {
     for (Item timer : ordered) {
