@@ -41,6 +41,11 @@ final class Database {
     return !(source instanceof JdbcDatabase);
   }
 
+  /** Returns whether the database has one write lock. A connection must have been opened before. */
+  boolean hasSingleWriter() {
+    return dialect == Dialect.SQLITE;
+  }
+
   /** Opens a connection with auto-commit disabled. */
   Connection open() throws SQLException {
     Connection db = source.getConnection();

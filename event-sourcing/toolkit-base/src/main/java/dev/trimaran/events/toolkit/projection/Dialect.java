@@ -198,6 +198,17 @@ enum Dialect {
     return anyCause(failure, Dialect::indicatesRepairNeeded);
   }
 
+  /** Returns whether the database or its driver has raised the failure or one of its causes. */
+  static boolean isFromDatabase(Throwable failure) {
+    return anyCause(failure, unused -> true);
+  }
+
+  /** Returns whether a commit has certainly been rolled back, as by a deferred constraint. */
+  static boolean isRejectedCommit(Throwable failure) {
+    return anyCause(
+        failure, e -> String.valueOf(e.getSQLState()).matches("23...|40001|40P01|55P03"));
+  }
+
   private static boolean anyCause(Throwable failure, Predicate<SQLException> predicate) {
     Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     for (Throwable cause = failure; cause != null && seen.add(cause); cause = cause.getCause()) {

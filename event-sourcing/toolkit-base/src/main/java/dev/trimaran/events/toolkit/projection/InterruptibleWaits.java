@@ -49,6 +49,10 @@ final class InterruptibleWaits {
     }
   }
 
+  synchronized boolean isClosed() {
+    return closed;
+  }
+
   synchronized void close() {
     closed = true;
     waiting.forEach(Thread::interrupt);

@@ -1,5 +1,6 @@
 package dev.trimaran.events.toolkit.projection;
 
+import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.status.HungCall;
@@ -72,7 +73,8 @@ final class LiveProjection extends ProjectionAdapter implements Adapter.Committi
 
   @Override
   public Result.Fetched fetch(Task.Fetch fetch, CallMonitor monitor) {
-    return fetch(reader, fetch.from(), Partition.ALL, monitor);
+    Page page = verifying(() -> reader.read(fetch.from()));
+    return monitor.fetched(items(page, Partition.ALL), page);
   }
 
   @Override

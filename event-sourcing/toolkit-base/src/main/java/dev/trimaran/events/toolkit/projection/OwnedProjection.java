@@ -63,7 +63,7 @@ final class OwnedProjection extends ProjectionAdapter {
       boolean hasStaleTables) {
     super(context, projection);
     this.generations = generations;
-    this.retries = new AutomaticRetries(generations, waits);
+    this.retries = new AutomaticRetries(waits);
     this.workers = workers;
     this.hasStaleTables = hasStaleTables;
   }

@@ -5,15 +5,12 @@ import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.status.HungCall;
 import dev.trimaran.events.toolkit.worker.Adapter;
-import dev.trimaran.events.toolkit.worker.CallMonitor;
 import dev.trimaran.events.toolkit.worker.EventPayload;
 import dev.trimaran.events.toolkit.worker.Worker;
 import dev.trimaran.events.toolkit.worker.WorkerClock;
 import dev.trimaran.events.toolkit.worker.core.Item;
 import dev.trimaran.events.toolkit.worker.core.Notice;
-import dev.trimaran.events.toolkit.worker.core.Result;
 import dev.trimaran.events.toolkit.worker.core.Settings;
-import dev.trimaran.events.toolkit.worker.history.HistoryReader;
 import dev.trimaran.events.toolkit.worker.history.LostHistoryException;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,16 +74,15 @@ abstract class ProjectionAdapter implements Adapter {
     return new Worker(this, clock, context.abandonedKeys(projection));
   }
 
-  /** Reads the events of a partition. */
-  Result.Fetched fetch(HistoryReader reader, long from, Partition partition, CallMonitor monitor) {
-    Page page = verifying(() -> reader.read(from));
-    List<Item> items = new ArrayList<>(page.events().size());
+  /** Returns the events of a partition. */
+  static List<Item> items(Page page, Partition partition) {
+    List<Item> items = new ArrayList<>();
     for (RecordedEvent event : page.events()) {
       if (partition.contains(event.stream())) {
         items.add(EventPayload.itemOf(event));
       }
     }
-    return monitor.fetched(items, page);
+    return items;
   }
 
   /** The worker keeps trying after a mismatch, so that it continues as soon as it is reset. */

@@ -258,6 +258,10 @@ final class ProjectionRegistry {
     return clock.instant().plus(lease.dividedBy(3));
   }
 
+  long nowMs() {
+    return clock.millis();
+  }
+
   boolean isDue(Instant renewal) {
     return !clock.instant().isBefore(renewal);
   }

@@ -98,6 +98,15 @@ final class ProjectionReporter {
     }
   }
 
+  /** Reports that a stream stays in quarantine after "an automatic" or "a requested" retry. */
+  void retryFailed(String projection, String kind, RuntimeException reason) {
+    LOG.log(
+        System.Logger.Level.ERROR,
+        "projection %s cannot complete %s retry: %s"
+            .formatted(projection, kind, reason.getMessage()));
+    failed(projection, reason);
+  }
+
   void failed(String projection, Throwable reason) {
     notifyListeners(listener -> listener.failed(projection, reason));
   }

@@ -1,5 +1,6 @@
 package dev.trimaran.events.toolkit.projection;
 
+import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.status.HungCall;
 import dev.trimaran.events.toolkit.worker.Adapter;
@@ -8,14 +9,12 @@ import dev.trimaran.events.toolkit.worker.EventPayload;
 import dev.trimaran.events.toolkit.worker.core.Coverage;
 import dev.trimaran.events.toolkit.worker.core.Result;
 import dev.trimaran.events.toolkit.worker.core.Task;
-import dev.trimaran.events.toolkit.worker.history.HistoryReader;
 import java.lang.System.Logger.Level;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** One tenure as the owner of a projection. */
@@ -31,7 +30,7 @@ final class ProjectionSession implements Adapter.CommittingSession {
   /** The partitions whose automatic retries are finished. */
   private final Set<Integer> retried = ConcurrentHashMap.newKeySet();
 
-  private volatile List<HistoryReader> readers = List.of();
+  private volatile SharedPages pages;
   private volatile long renewedNanos = System.nanoTime();
   private volatile boolean isClosed;
   private boolean hasStoredHung;
@@ -41,6 +40,7 @@ final class ProjectionSession implements Adapter.CommittingSession {
     this.task = task;
     this.context = task.context();
     this.dropped = dropped;
+    this.pages = new SharedPages(task, List.of());
   }
 
   private boolean isInline() {
@@ -102,23 +102,7 @@ final class ProjectionSession implements Adapter.CommittingSession {
       executeRequests(monitor);
       int parts =
           adapter.generations.repartition(task, Math.max(1, adapter.workers), adapter.waits);
-      List<Coverage> partitions = new ArrayList<>();
-      List<HistoryReader> opened = new ArrayList<>();
-      adapter.quarantined.clear();
-      for (int part = 0; part < parts; part++) {
-        ReadModelWriter writer = newWriter(new Partition(part, parts));
-        try {
-          retryUnreadable(part, writer, monitor);
-        } catch (Exception | Error e) {
-          try (writer) {
-            throw e;
-          }
-        }
-        keep(part, writer);
-        partitions.add(writer.coverage());
-        opened.add(writer.newReader());
-      }
-      readers = opened;
+      List<Coverage> partitions = openPartitions(parts, monitor);
       adapter.retries.retain(adapter.quarantined());
       adapter.lastFailure = null;
       if (isInline()) {
@@ -130,39 +114,50 @@ final class ProjectionSession implements Adapter.CommittingSession {
     }
   }
 
-  private void executeRequests(CallMonitor monitor) throws SQLException {
-    Database database = context.database();
-    for (Notes.Request request : database.read(db -> Notes.requests(db, name()))) {
-      if (Objects.equals(
-          adapter.generations.quarantinedPositions(task.owner()).get(request.stream()),
-          request.position())) {
-        try {
-          new QuarantineRetry(
-                  context, adapter.generations, task.projection(), request.stream(), monitor)
-              .run(task.owner(), request.skip());
-        } catch (ProjectionException e) {
-          adapter
-              .logger()
-              .log(
-                  Level.ERROR,
-                  adapter.label() + " cannot complete a requested retry: " + e.getMessage());
-          context.reporter().failed(name(), e);
-        }
-        monitor.pause();
+  private List<Coverage> openPartitions(int parts, CallMonitor monitor) throws SQLException {
+    Map<Integer, ReadModelWriter> opened = new TreeMap<>();
+    try {
+      for (int part = 0; part < parts; part++) {
+        opened.put(part, newWriter(new Partition(part, parts)));
       }
-      database.transaction(db -> Notes.remove(db, name(), request));
+      retryUnreadable(opened, monitor);
+    } catch (SQLException | RuntimeException | Error e) {
+      try (var unused = new Writers(List.copyOf(opened.values()))) {
+        throw e;
+      }
+    }
+    adapter.quarantined.keySet().retainAll(opened.keySet());
+    for (var entry : opened.entrySet()) {
+      adapter.quarantined.put(entry.getKey(), List.copyOf(entry.getValue().quarantined()));
+      keep(entry.getKey(), entry.getValue());
+    }
+    pages = new SharedPages(task, List.copyOf(opened.values()));
+    return opened.values().stream().map(ReadModelWriter::coverage).toList();
+  }
+
+  private void executeRequests(CallMonitor monitor) throws SQLException {
+    List<Notes.Request> requests = context.database().read(db -> Notes.requests(db, name()));
+    if (!requests.isEmpty()) {
+      try (var retries = new RequestedRetries(task, adapter.waits, monitor)) {
+        retries.execute(requests);
+      }
     }
   }
 
   /**
    * Waits until missed events have been delivered, because they can precede a quarantined event.
    */
-  private void retryUnreadable(int part, ReadModelWriter writer, CallMonitor monitor)
-      throws SQLException, InterruptedException {
-    if (!retried.contains(part) && !writer.coverage().isReplaying()) {
-      adapter.retries.run(task, writer, monitor);
-      adapter.quarantined.put(part, List.copyOf(writer.quarantined()));
-      retried.add(part);
+  private void retryUnreadable(Map<Integer, ReadModelWriter> partitions, CallMonitor monitor)
+      throws SQLException {
+    Map<Integer, ReadModelWriter> due = new TreeMap<>(partitions);
+    due.entrySet()
+        .removeIf(
+            each -> retried.contains(each.getKey()) || each.getValue().coverage().isReplaying());
+    if (!due.isEmpty()) {
+      adapter.retries.run(task, due.values(), monitor);
+      due.forEach(
+          (part, writer) -> adapter.quarantined.put(part, List.copyOf(writer.quarantined())));
+      retried.addAll(due.keySet());
     }
   }
 
@@ -207,11 +202,11 @@ final class ProjectionSession implements Adapter.CommittingSession {
 
   @Override
   public Result.Fetched fetch(Task.Fetch fetch, CallMonitor monitor) {
-    return adapter.fetch(
-        readers.get(fetch.partition()),
-        fetch.from(),
-        new Partition(fetch.partition(), readers.size()),
-        monitor);
+    Page page = adapter.verifying(() -> pages.read(fetch.partition(), fetch.from(), monitor));
+    // The monitor would treat the events of a shared page as just checked for erasures.
+    return monitor.fetched(
+        ProjectionAdapter.items(page, new Partition(fetch.partition(), pages.parts())),
+        new Page(List.of(), page.next(), page.end(), page.last()));
   }
 
   @Override
@@ -221,10 +216,9 @@ final class ProjectionSession implements Adapter.CommittingSession {
     List<RecordedEvent> events = commit.items().stream().map(EventPayload::eventOf).toList();
     ReadModelWriter writer = writers.remove(part);
     try {
-      writer = writer == null ? newWriter(new Partition(part, readers.size())) : writer;
-      int count =
-          writer.write(events, commit.next(), readers.get(part).history(), monitor, observer(part));
-      retryUnreadable(part, writer, monitor);
+      writer = writer == null ? newWriter(new Partition(part, pages.parts())) : writer;
+      int count = writer.write(events, commit.next(), pages.history(part), monitor, observer(part));
+      retryUnreadable(Map.of(part, writer), monitor);
       keep(part, writer);
       writer = null;
       return new Result.Committed(count);

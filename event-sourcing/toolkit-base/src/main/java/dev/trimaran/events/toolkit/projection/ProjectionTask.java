@@ -1,5 +1,8 @@
 package dev.trimaran.events.toolkit.projection;
 
+import dev.trimaran.events.toolkit.log.Read;
+import dev.trimaran.events.toolkit.worker.history.History;
+import dev.trimaran.events.toolkit.worker.history.HistoryReader;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -20,11 +23,25 @@ record ProjectionTask(
     Projection projection,
     Ownership owner,
     @Nullable Map<String, Long> quarantinedPositions,
-    SkippedErasures erasures) {
+    SkippedErasures erasures,
+    WriteGate gate) {
 
   /** Creates a task for the current generation. */
   ProjectionTask(ProjectionContext context, Projection projection, Ownership owner) {
-    this(context, projection, owner, null, new SkippedErasures());
+    this(
+        context,
+        projection,
+        owner,
+        null,
+        new SkippedErasures(),
+        new WriteGate(context, context.options().lease()));
+  }
+
+  /** Returns a reader that continues a checkpoint's history. */
+  HistoryReader newReader(@Nullable History history) {
+    Read request =
+        Read.matching(projection.query(context.events())).atMost(context.options().batch());
+    return new HistoryReader(context.log(), request, history);
   }
 
   /**

@@ -12,6 +12,7 @@ import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
@@ -130,7 +131,7 @@ public final class Projector {
    * Runs a projection in the background with 1 to 64 parallel workers. The events of one stream are
    * handled in order, but events of different streams may be handled in any order. If several
    * streams update the same row, the result must therefore not depend on the order of those
-   * updates.
+   * updates. Workers whose transactions conflict take turns, as do all workers on SQLite.
    */
   public RunningProjection async(Projection projection, int workers) {
     return reporting(projection, owned(validate(projection), validate(workers)).start());
@@ -250,7 +251,18 @@ public final class Projector {
    *     quarantine
    */
   public void retry(Projection projection, String stream) {
-    release(projection, stream, false);
+    release(projection, retries -> retries.retry(stream, false));
+  }
+
+  /**
+   * {@linkplain #retry Retries} every quarantined stream once. A stream that fails again does not
+   * stop the others. The projection applies no new events until this method returns.
+   *
+   * @return the streams that stay in quarantine
+   * @throws ProjectionException if the database fails
+   */
+  public List<Quarantined> retryAll(Projection projection) {
+    return release(projection, RequestedRetries::retryAll);
   }
 
   /**
@@ -258,13 +270,24 @@ public final class Projector {
    * remaining events. Later rebuilds skip the event too.
    */
   public void skip(Projection projection, String stream) {
-    release(projection, stream, true);
+    release(projection, retries -> retries.retry(stream, true));
   }
 
-  private void release(Projection projection, String stream, boolean skip) {
+  private interface Request {
+    void execute(RequestedRetries retries) throws SQLException;
+  }
+
+  private List<Quarantined> release(Projection projection, Request request) {
     try {
-      new QuarantineRetry(context, generations, projection, stream, context.newMonitor(projection))
-          .run(skip);
+      Ownership owner = generations.acquireByForce(projection, "retry-" + UUID.randomUUID());
+      var task = new ProjectionTask(context, projection, owner);
+      try (var retries =
+          new RequestedRetries(task, new InterruptibleWaits(), context.newMonitor(projection))) {
+        request.execute(retries);
+        return retries.quarantined();
+      } finally {
+        generations.releaseIfOwned(owner);
+      }
     } catch (SQLException e) {
       throw wrapFailure("retry", projection.name(), e);
     }

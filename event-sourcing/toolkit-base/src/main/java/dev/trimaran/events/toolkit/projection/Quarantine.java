@@ -65,38 +65,44 @@ final class Quarantine {
         event.error());
   }
 
+  /** Returns the primary key of each stream's row, which is the position of its first failure. */
+  static Map<String, Long> keys(Connection db, Ownership owner) throws SQLException {
+    return Database.query(
+            db,
+            "SELECT stream, failed_position FROM trimaran_quarantine WHERE projection = ? AND generation = ?",
+            row -> Map.entry(decode(row.getString(1)), row.getLong(2)),
+            owner.projection(),
+            owner.generation())
+        .stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+  }
+
   /**
    * Updates the row of a quarantined stream with its first unapplied event and the failure text.
-   * The bound on the primary key keeps a retry of all streams, oldest first, from scanning all rows
-   * for each.
    */
-  static void update(Connection db, Ownership owner, Quarantined event) throws SQLException {
+  static void update(Connection db, Ownership owner, long key, Quarantined event)
+      throws SQLException {
     Database.update(
         db,
         """
         UPDATE trimaran_quarantine SET revision = ?, from_position = ?, failure = ?
-        WHERE projection = ? AND generation = ? AND stream = ? AND failed_position <= ?\
+        WHERE projection = ? AND generation = ? AND failed_position = ?\
         """,
         event.revision(),
         event.position(),
         event.error(),
         owner.projection(),
         owner.generation(),
-        encode(event.stream()),
-        event.position());
+        key);
   }
 
-  static void remove(Connection db, Ownership owner, Quarantined event) throws SQLException {
+  static void remove(Connection db, Ownership owner, long key) throws SQLException {
     Database.update(
         db,
-        """
-        DELETE FROM trimaran_quarantine
-        WHERE projection = ? AND generation = ? AND stream = ? AND failed_position <= ?\
-        """,
+        "DELETE FROM trimaran_quarantine WHERE projection = ? AND generation = ? AND failed_position = ?",
         owner.projection(),
         owner.generation(),
-        encode(event.stream()),
-        event.position());
+        key);
   }
 
   /** An event that an operator has chosen to skip. Later rebuilds skip it too. */

@@ -1,198 +1,277 @@
 package dev.trimaran.events.toolkit.projection;
 
+import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.log.EventQuery;
+import dev.trimaran.events.toolkit.log.Page;
+import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.worker.CallMonitor;
 import dev.trimaran.events.toolkit.worker.core.Coverage;
 import java.lang.System.Logger.Level;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.UUID;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Releases a stream from quarantine. A projection quarantines (suspends) a stream when one of its
+ * Releases streams from quarantine. A projection quarantines (suspends) a stream when one of its
  * events fails. That event and all later events of the stream are left unapplied, while the
  * projection's checkpoint moves on. This class applies the waiting events in order, up to that
- * checkpoint. Nothing else writes the stream's partition while the retry runs.
+ * checkpoint. Nothing else writes the streams' partitions while the retry runs.
+ *
+ * <p>Each event has its own transaction, which also records where to resume, so a retry can be
+ * interrupted at any point. The writer's entry for a stream follows the stored entry.
  */
 final class QuarantineRetry {
 
-  static final String ORDER_NOTE =
-      "A retried stream is applied after later events of other streams, so rebuild the projection if"
-          + " streams share rows.";
-
-  private final ProjectionContext context;
-  private final TableGenerations generations;
-  private final Projection projection;
-  private final String stream;
-  private final CallMonitor monitor;
-
-  QuarantineRetry(
-      ProjectionContext context,
-      TableGenerations generations,
-      Projection projection,
-      String stream,
-      CallMonitor monitor) {
-    this.context = context;
-    this.generations = generations;
-    this.projection = projection;
-    this.stream = stream;
-    this.monitor = monitor;
+  /** Receives the result for each stream. */
+  interface Outcome {
+    /** Called with null if the stream has left the quarantine. */
+    void accept(Target target, @Nullable RuntimeException failure) throws SQLException;
   }
 
-  /**
-   * Runs the retry.
-   *
-   * @param skip whether to skip the failed event
-   * @throws ProjectionException if an event fails; that event and all later events stay in
-   *     quarantine
-   */
-  void run(boolean skip) throws SQLException {
-    Ownership owner = generations.acquireByForce(projection, "retry-" + UUID.randomUUID());
-    try {
-      run(owner, skip);
-    } finally {
-      generations.releaseIfOwned(owner);
+  /** A quarantined stream, the writer of its partition, and whether to skip its failed event. */
+  record Target(String stream, ReadModelWriter writer, boolean skip) {
+    Quarantined entry() {
+      return Objects.requireNonNull(writer.quarantined(stream));
+    }
+
+    private long until() {
+      return writer.coverage().position();
     }
   }
 
-  /** Runs the retry as the projection's owner. */
-  void run(Ownership owner, boolean skip) throws SQLException {
-    projection
-        .sql()
-        .requireConversions(projection.name(), context.events(), generations.checkpoints(owner));
-    Quarantined firstWaiting = context.database().read(db -> find(db, owner));
-    if (skip && firstWaiting.error().equals(Quarantine.NOT_ATTEMPTED)) {
+  private final ProjectionTask task;
+  private final ProjectionContext context;
+  private final InterruptibleWaits waits;
+  private final CallMonitor monitor;
+  private final Outcome outcome;
+  private final List<String> ownTypes;
+
+  /** The streams with deleted or truncated events, which share one pass over the log. */
+  private final Map<String, Target> hidden = new LinkedHashMap<>();
+
+  private final List<String> released = new ArrayList<>();
+  private Map<String, Long> keys = Map.of();
+  private Instant renewal = Instant.MAX;
+
+  QuarantineRetry(
+      ProjectionTask task, InterruptibleWaits waits, CallMonitor monitor, Outcome outcome) {
+    this.task = task;
+    this.context = task.context();
+    this.waits = waits;
+    this.monitor = monitor;
+    this.outcome = outcome;
+    this.ownTypes = task.projection().types(context.events());
+  }
+
+  /** Retries each stream once, oldest first. After an exception, the writers must be discarded. */
+  void run(List<Target> targets) throws SQLException {
+    if (targets.isEmpty()) {
+      return;
+    }
+    renewal = context.registry().nextRenewal();
+    keys = context.database().read(db -> Quarantine.keys(db, task.owner()));
+    for (Target target :
+        targets.stream()
+            .sorted(Comparator.comparingLong(each -> each.entry().position()))
+            .toList()) {
+      RuntimeException failure = failureOf(() -> replayStream(target));
+      if (!hidden.containsKey(target.stream())) {
+        finish(target, failure);
+      }
+    }
+    RuntimeException failure = hidden.isEmpty() ? null : failureOf(this::replayHidden);
+    for (Target target : hidden.values()) {
+      finish(target, failure);
+    }
+    if (!released.isEmpty()) {
+      ProjectionReporter.LOG.log(
+          Level.WARNING,
+          """
+          projection %s has retried %s. A retried stream is applied after later events of other \
+          streams, so rebuild the projection if streams share rows.\
+          """
+              .formatted(
+                  task.projection().name(),
+                  released.size() == 1
+                      ? "stream " + released.getFirst()
+                      : released.size() + " streams"));
+    }
+  }
+
+  private interface Work {
+    void run() throws SQLException;
+  }
+
+  /**
+   * Returns a failure that keeps a stream in quarantine. An outage ends the whole retry instead.
+   */
+  private static @Nullable RuntimeException failureOf(Work work) throws SQLException {
+    try {
+      work.run();
+      return null;
+    } catch (ProjectionException | EventLogException e) {
+      if (e instanceof EventLogException log && log.kind() == EventLogException.Kind.UNAVAILABLE) {
+        throw e;
+      }
+      return e;
+    }
+  }
+
+  private void replayStream(Target target) throws SQLException {
+    if (target.skip()) {
+      skip(target);
+    }
+    Set<String> types = knownTypes(target.writer()).collect(Collectors.toSet());
+    var waiting = new WaitingEvents(context, target.entry(), target.until());
+    while (!waiting.isDone()) {
+      List<RecordedEvent> events =
+          waiting.next().stream().filter(event -> types.contains(event.type())).toList();
+      accept(events);
+      for (RecordedEvent event : events) {
+        replay(target, event);
+      }
+    }
+    if (waiting.areHidden()) {
+      hidden.put(target.stream(), target);
+    }
+  }
+
+  /** Returns the types that this definition or another definition follows. */
+  private Stream<String> knownTypes(ReadModelWriter writer) {
+    Coverage coverage = writer.coverage();
+    return Stream.of(ownTypes, coverage.types(), coverage.missed().keySet())
+        .flatMap(Collection::stream);
+  }
+
+  private void replayHidden() throws SQLException {
+    Collection<Target> targets = hidden.values();
+    List<String> types =
+        targets.stream()
+            .map(Target::writer)
+            .distinct()
+            .flatMap(this::knownTypes)
+            .distinct()
+            .toList();
+    Read read =
+        Read.matching(new EventQuery(List.of(new EventQuery.Item(types, List.of()))))
+            .atMost(context.options().batch())
+            .upToDate();
+    long from = targets.stream().mapToLong(each -> each.entry().position()).min().orElseThrow();
+    long until = targets.stream().mapToLong(Target::until).max().orElseThrow();
+    while (from < until && !hidden.isEmpty()) {
+      Page page = context.log().read(read.from(from));
+      accept(page.events());
+      for (RecordedEvent event : page.events()) {
+        Target target = hidden.get(event.stream());
+        if (target != null && event.position() >= target.entry().position()) {
+          RuntimeException failure = failureOf(() -> replay(target, event));
+          if (failure != null) {
+            hidden.remove(target.stream());
+            finish(target, failure);
+          }
+        }
+      }
+      from = page.end() ? until : page.next();
+    }
+  }
+
+  private void accept(List<RecordedEvent> page) throws SQLException {
+    monitor.held().add(page, monitor.nowMs());
+    // Many pages in a row may be empty.
+    keepRunning();
+  }
+
+  private void keepRunning() throws SQLException {
+    if (waits.isClosed()) {
+      throw new CancellationException("the projection was closed");
+    }
+    if (context.registry().isDue(renewal)) {
+      renewal = context.registry().nextRenewal();
+      context
+          .database()
+          .transaction(db -> {
+            context.registry().renew(db, task.owner());
+            return true;
+          });
+    }
+  }
+
+  private void skip(Target target) throws SQLException {
+    Quarantined first = target.entry();
+    if (first.error().equals(Quarantine.NOT_ATTEMPTED)) {
       throw new ProjectionException(
           String.format(
               Locale.ROOT,
               "event %d of %s has not failed and is waiting only because a retry was interrupted:"
                   + " retry the stream instead of skipping the event",
-              firstWaiting.revision(),
-              stream));
+              first.revision(),
+              first.stream()));
     }
-    if (skip) {
-      context
-          .database()
-          .transaction(db -> {
-            // Another owner may have executed the same request, so that a later event is the first.
-            context.registry().renew(db, owner);
-            Quarantine.skip(db, owner, new Quarantine.Skipped(stream, firstWaiting.revision()));
-            return true;
-          });
-    }
-    var task = new ProjectionTask(context, projection, owner);
-    Partition partition = Partition.of(stream, generations.positions(owner).size());
-    try (var writer = new ReadModelWriter(task, partition, new InterruptibleWaits(), () -> true)) {
-      replay(writer, owner, firstWaiting);
-    }
-    ProjectionReporter.LOG.log(
-        Level.WARNING,
-        "projection %s has retried stream %s. %s".formatted(projection.name(), stream, ORDER_NOTE));
+    var event = new Quarantine.Skipped(first.stream(), first.revision());
+    // The transaction is fenced, because another owner may have executed the same request.
+    target.writer().execute(db -> Quarantine.skip(db, task.owner(), event), monitor);
+    target.writer().omit(event);
   }
 
-  private Quarantined find(Connection db, Ownership owner) throws SQLException {
-    return Quarantine.list(db, owner.projection(), owner.generation()).stream()
-        .filter(each -> each.stream().equals(stream))
-        .findFirst()
-        .orElseThrow(() ->
-            new ProjectionException(
-                "stream %s is not in quarantine for projection %s"
-                    .formatted(stream, projection.name())));
-  }
-
-  /**
-   * Applies the waiting events, one per transaction. Each transaction also records where to resume,
-   * so the replay can be interrupted at any point. The writer's entry for the stream follows the
-   * stored entry.
-   */
-  void replay(ReadModelWriter writer, Ownership owner, Quarantined firstWaiting)
-      throws SQLException {
-    Coverage coverage = writer.coverage();
-    List<String> own = projection.types(context.events());
-    List<String> all =
-        Stream.of(own, coverage.types(), coverage.missed().keySet())
-            .flatMap(Collection::stream)
-            .distinct()
-            .toList();
-    var waiting =
-        new WaitingEvents(
-            context,
-            new EventQuery(List.of(new EventQuery.Item(all, List.of()))),
-            firstWaiting,
-            coverage.position());
-    Instant renewal = context.registry().nextRenewal();
-    while (!waiting.isDone()) {
-      List<RecordedEvent> events = waiting.next();
-      monitor.held().add(events, monitor.nowMs());
-      // Renew here too, because many pages in a row may be empty.
-      renewal = renewIfDue(owner, renewal);
-      for (RecordedEvent event : events) {
-        renewal = renewIfDue(owner, renewal);
-        if (coverage.isPending(event.type(), event.position())) {
-          continue; // It is delivered with the other missed events of its type.
-        }
-        if (!own.contains(event.type())) {
-          throw new ProjectionException(
-              "stream "
-                  + stream
-                  + " has a waiting event of type "
-                  + event.type()
-                  + ", which only another definition handles: retry with that one, or rebuild");
-        }
-        replayOne(writer, owner, event);
-      }
+  private void replay(Target target, RecordedEvent event) throws SQLException {
+    keepRunning();
+    ReadModelWriter writer = target.writer();
+    String stream = target.stream();
+    if (writer.coverage().isPending(event.type(), event.position())) {
+      return; // The worker delivers this event, as a new or a missed event.
     }
-    Exception removalFailure =
-        attemptAtCheckpoint(writer, List.of(), db -> Quarantine.remove(db, owner, firstWaiting));
-    if (removalFailure != null) {
+    if (!ownTypes.contains(event.type())) {
       throw new ProjectionException(
-          "all events of %s were handled, but the stream could not be removed from quarantine: retry it"
-              .formatted(stream),
-          removalFailure);
+          "stream "
+              + stream
+              + " has a waiting event of type "
+              + event.type()
+              + ", which only another definition handles: retry with that one, or rebuild");
     }
-    writer.resumeStream(stream);
-  }
-
-  /** Renews the lease if a renewal is due, and returns the time of the next renewal. */
-  private Instant renewIfDue(Ownership owner, Instant due) throws SQLException {
-    if (!context.registry().isDue(due)) {
-      return due;
-    }
-    Instant next = context.registry().nextRenewal();
-    generations.renew(owner);
-    return next;
-  }
-
-  private void replayOne(ReadModelWriter writer, Ownership owner, RecordedEvent event)
-      throws SQLException {
-    long next = event.position() + 1;
-    var nextEntry = new Quarantined(stream, event.revision() + 1, next, Quarantine.NOT_ATTEMPTED);
-    writer.moveQuarantine(nextEntry);
+    long key = key(target);
+    var next =
+        new Quarantined(
+            stream, event.revision() + 1, event.position() + 1, Quarantine.NOT_ATTEMPTED);
     Exception failure =
-        attemptAtCheckpoint(writer, List.of(event), db -> Quarantine.update(db, owner, nextEntry));
+        writer.replay(event, next, db -> Quarantine.update(db, task.owner(), key, next), monitor);
     if (failure != null) {
-      String text = Quarantine.describe(event, failure);
-      var failedEntry = Quarantine.entry(event, failure, monitor.personalData());
-      writer.moveQuarantine(failedEntry);
-      Exception updateFailure =
-          attemptAtCheckpoint(writer, List.of(), db -> Quarantine.update(db, owner, failedEntry));
-      if (updateFailure != null) {
-        failure.addSuppressed(updateFailure);
-      }
-      throw new ProjectionException("stream " + stream + " stays in quarantine: " + text, failure);
+      var failed = Quarantine.entry(event, failure, monitor.personalData());
+      writer.execute(db -> Quarantine.update(db, task.owner(), key, failed), monitor);
+      writer.moveQuarantine(failed);
+      throw new ProjectionException(
+          "stream " + stream + " stays in quarantine: " + Quarantine.describe(event, failure),
+          failure);
     }
   }
 
-  private @Nullable Exception attemptAtCheckpoint(
-      ReadModelWriter writer, List<RecordedEvent> events, ReadModelWriter.TransactionStep step)
-      throws SQLException {
-    return writer.attempt(events, writer.coverage().readFrom(), step, monitor);
+  private long key(Target target) throws FencedException {
+    Long key = keys.get(target.stream());
+    if (key == null) {
+      throw new FencedException(task.owner()); // Only another owner can have removed the row.
+    }
+    return key;
+  }
+
+  private void finish(Target target, @Nullable RuntimeException failure) throws SQLException {
+    if (failure == null) {
+      keepRunning();
+      target.writer().execute(db -> Quarantine.remove(db, task.owner(), key(target)), monitor);
+      target.writer().resumeStream(target.stream());
+      released.add(target.stream());
+    }
+    outcome.accept(target, failure);
   }
 }

@@ -8,7 +8,6 @@ import dev.trimaran.events.toolkit.worker.CallTimeoutException;
 import dev.trimaran.events.toolkit.worker.FailureText;
 import dev.trimaran.events.toolkit.worker.core.Coverage;
 import dev.trimaran.events.toolkit.worker.history.History;
-import dev.trimaran.events.toolkit.worker.history.HistoryReader;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientException;
@@ -19,6 +18,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * Applies events to a read model. Each batch of events is committed in one transaction, together
  * with the projection's checkpoint. After an exception, the outcome of the last commit may be
  * unknown. The caller must then create a new writer, which reloads the checkpoint.
+ *
+ * <p>A batch that fails in the database while other partitions may be writing is repeated alone.
+ * Only a failure of that attempt counts against its events.
  *
  * <p>A failed batch is halved and retried. This bisection finds the failing event in a few
  * transactions and commits all events before it. If the event keeps failing, its stream is
@@ -43,6 +46,16 @@ final class ReadModelWriter implements AutoCloseable {
 
   /** A batch takes no further event after this time, or after a quarter of the lease. */
   private static final long MAX_BATCH_MS = 1_000;
+
+  /**
+   * Well below PostgreSQL's {@code deadlock_timeout}, for which each deadlock would otherwise last.
+   */
+  private static final Duration PARALLEL_LOCK_TIMEOUT = Duration.ofMillis(100);
+
+  /** A transaction has had no effect, and another partition may have caused its failure. */
+  private static final class Conflict extends Exception {
+    private static final long serialVersionUID = 1;
+  }
 
   /** Additional work to run in the same transaction. */
   interface TransactionStep {
@@ -77,11 +90,6 @@ final class ReadModelWriter implements AutoCloseable {
   private @Nullable History history;
   private int maxEvents = Read.MAX_EVENTS;
 
-  /** The open connection, if any. Between transactions, it stays open only if it is not pooled. */
-  private @Nullable Connection connection;
-
-  private @Nullable ReadModel model;
-
   /** Loads the checkpoint. See {@link KeepAlive} for {@code isOwner}. */
   ReadModelWriter(
       ProjectionTask task, Partition partition, InterruptibleWaits waits, BooleanSupplier isOwner)
@@ -93,43 +101,41 @@ final class ReadModelWriter implements AutoCloseable {
     this.waits = waits;
     this.isOwner = isOwner;
     Ownership owner = task.owner();
-    Connection db = database.open();
-    try {
-      // Use the table names stored in the database instead of parsing the schema again. The release
-      // that created the tables may have parsed it differently.
-      tables = Tables.tableNames(db, owner.projection(), owner.generation());
-      List<CheckpointDetails.Row> rows = CheckpointDetails.read(db, owner);
-      if (rows.size() != partition.of()) {
-        throw new FencedException(owner);
+    try (WriteGate.Turn turn = task.gate().enter(false)) {
+      WriteGate.Link link = turn.borrow();
+      Connection db = link.db;
+      try {
+        // Use the table names stored in the database instead of parsing the schema again. The
+        // release
+        // that created the tables may have parsed it differently.
+        tables = Tables.tableNames(db, owner.projection(), owner.generation());
+        List<CheckpointDetails.Row> rows = CheckpointDetails.read(db, owner);
+        if (rows.size() != partition.of()) {
+          throw new FencedException(owner);
+        }
+        coverage =
+            rows.get(partition.number()).coverage(task.projection().types(task.context().events()));
+        history = rows.get(partition.number()).history();
+        Quarantine.list(db, owner.projection(), owner.generation()).stream()
+            .filter(stream -> partition.contains(stream.stream()))
+            .forEach(stream -> quarantined.put(stream.stream(), stream));
+        skipped.addAll(Quarantine.skipped(db, owner.projection()));
+        db.commit();
+      } catch (SQLException | RuntimeException | Error e) {
+        try (db) {
+          throw e;
+        }
       }
-      coverage =
-          rows.get(partition.number()).coverage(task.projection().types(task.context().events()));
-      history = rows.get(partition.number()).history();
-      Quarantine.list(db, owner.projection(), owner.generation()).stream()
-          .filter(stream -> partition.contains(stream.stream()))
-          .forEach(stream -> quarantined.put(stream.stream(), stream));
-      skipped.addAll(Quarantine.skipped(db, owner.projection()));
-      db.commit();
-    } catch (SQLException | RuntimeException | Error e) {
-      try (db) {
-        throw e;
-      }
+      turn.release(link, true);
     }
-    connection = db;
-    returnToPool();
   }
 
   Coverage coverage() {
     return coverage;
   }
 
-  /** Returns a reader that continues the checkpoint's history. */
-  HistoryReader newReader() {
-    ProjectionContext context = task.context();
-    return new HistoryReader(
-        context.log(),
-        Read.matching(task.projection().query(context.events())).atMost(context.options().batch()),
-        history);
+  @Nullable History history() {
+    return history;
   }
 
   /**
@@ -149,9 +155,9 @@ final class ReadModelWriter implements AutoCloseable {
     history = known;
     // Events have been passed already if the response to the last commit was lost.
     while (passed(events) == 0) {
-      int count = Math.min(maxEvents, events.size());
+      int count = Math.min(Math.min(maxEvents, task.context().options().batch()), events.size());
       long end = count < events.size() ? events.get(count).position() : next;
-      Exception failure = attempt(events.subList(0, count), end, null, monitor);
+      Exception failure = attemptInParallel(events.subList(0, count), end, null, monitor);
       if (failure == null) {
         maxEvents = Math.min(Read.MAX_EVENTS, 2 * maxEvents);
         break;
@@ -206,14 +212,14 @@ final class ReadModelWriter implements AutoCloseable {
                 failure));
       }
       waits.sleep(backoff.pause(failed));
-      failure = attempt(List.of(event), next, null, monitor);
+      failure = attemptInParallel(List.of(event), next, null, monitor);
       if (failure == null) {
         return;
       }
     }
     var entry = Quarantine.entry(event, failure, monitor.personalData());
     Exception insertFailure =
-        attempt(List.of(), next, db -> Quarantine.add(db, task.owner(), entry), monitor);
+        attemptInParallel(List.of(), next, db -> Quarantine.add(db, task.owner(), entry), monitor);
     if (insertFailure != null) {
       throw new SQLTransientException("cannot quarantine " + entry, insertFailure);
     }
@@ -236,51 +242,144 @@ final class ReadModelWriter implements AutoCloseable {
     quarantined.put(entry.stream(), entry);
   }
 
+  /** Omits an event whose skip has been stored. */
+  void omit(Quarantine.Skipped event) {
+    skipped.add(event);
+  }
+
   /** Resumes applying the events of a quarantined stream. */
   void resumeStream(String stream) {
     quarantined.remove(stream);
   }
 
   /**
-   * Applies events and advances the checkpoint in one transaction. If the events are slow, it ends
-   * after the first of them.
+   * Applies a waiting event, and moves its stream's entry if that succeeds. See {@link #attempt}.
+   */
+  @Nullable Exception replay(
+      RecordedEvent event, Quarantined next, TransactionStep step, CallMonitor monitor)
+      throws SQLException {
+    Quarantined reached = Objects.requireNonNull(quarantined.put(next.stream(), next));
+    try {
+      Exception failure = attempt(List.of(event), coverage.readFrom(), step, monitor);
+      if (failure == null) {
+        reached = next;
+      }
+      return failure;
+    } finally {
+      moveQuarantine(reached);
+      monitor.pause();
+    }
+  }
+
+  /** Changes the quarantine or its requests in a transaction that the checkpoint fences. */
+  void execute(TransactionStep step, CallMonitor monitor) throws SQLException {
+    Exception failure = attempt(List.of(), coverage.readFrom(), step, monitor);
+    if (failure != null) {
+      throw new SQLException("cannot update the quarantine: " + failure.getMessage(), failure);
+    }
+  }
+
+  /** Like {@link #attempt}, but other partitions may write at the same time. */
+  private @Nullable Exception attemptInParallel(
+      List<RecordedEvent> events, long next, @Nullable TransactionStep step, CallMonitor monitor)
+      throws SQLException, InterruptedException {
+    WriteGate.Turn first = enter(partition.of() == 1, monitor);
+    try (first) {
+      checkNotClosed(first);
+      Exception failure = attemptIn(first, events, next, step, monitor);
+      if (!(failure instanceof Conflict)) {
+        return failure;
+      }
+    }
+    try (WriteGate.Turn second = enter(true, monitor)) {
+      checkNotClosed(second);
+      Exception failure = attemptIn(second, events, next, step, monitor);
+      if (failure == null) {
+        task.gate().recordConflict(first);
+      }
+      return failure;
+    }
+  }
+
+  private WriteGate.Turn enter(boolean alone, CallMonitor monitor) {
+    monitor.pause(); // Waiting for a turn is not a hung call.
+    return task.gate().enter(alone);
+  }
+
+  /** Closing waits for the running batches, but not for the batches that are queued behind them. */
+  private void checkNotClosed(WriteGate.Turn turn) throws InterruptedException {
+    if (turn.hasWaited()) {
+      waits.sleep(Duration.ZERO);
+    }
+  }
+
+  /**
+   * Applies events and advances the checkpoint in one transaction, while no other partition writes.
+   * If the events are slow, it ends after the first of them.
    *
    * @return null if the transaction committed, or the exception if an event caused the transaction
    *     to fail
    * @throws SQLException if the transaction failed for another reason
    */
-  @Nullable Exception attempt(
+  private @Nullable Exception attempt(
       List<RecordedEvent> events, long next, @Nullable TransactionStep step, CallMonitor monitor)
       throws SQLException {
-    Exception failure =
-        transact(
-            new CheckedBatch(events, this::isOmitted, monitor.held(), partition, true),
-            next,
-            step,
-            monitor);
+    try (WriteGate.Turn turn = enter(true, monitor)) {
+      return attemptIn(turn, events, next, step, monitor);
+    }
+  }
+
+  private @Nullable Exception attemptIn(
+      WriteGate.Turn turn,
+      List<RecordedEvent> events,
+      long next,
+      @Nullable TransactionStep step,
+      CallMonitor monitor)
+      throws SQLException {
+    monitor.checkNotAbandoned();
+    var batch = new CheckedBatch(events, this::isOmitted, monitor.held(), partition, true);
+    Exception failure = transact(turn, batch, next, step, monitor);
     if (failure instanceof CheckedBatch.Expired) {
-      failure =
-          transact(
-              new CheckedBatch(events, this::isOmitted, monitor.held(), partition, false),
-              next,
-              step,
-              monitor);
+      batch = new CheckedBatch(events, this::isOmitted, monitor.held(), partition, false);
+      failure = transact(turn, batch, next, step, monitor);
     }
     return failure;
   }
 
   private @Nullable Exception transact(
-      CheckedBatch batch, long next, @Nullable TransactionStep step, CallMonitor monitor)
+      WriteGate.Turn turn,
+      CheckedBatch batch,
+      long next,
+      @Nullable TransactionStep step,
+      CallMonitor monitor)
       throws SQLException {
-    Connection db = connection == null ? database.open() : connection;
-    connection = db;
+    WriteGate.Link link;
+    try {
+      link = turn.borrow();
+    } catch (SQLException e) {
+      if (turn.lackedConnection()) {
+        return new Conflict();
+      }
+      throw e;
+    }
+    Connection db = link.db;
     Dialect dialect = database.dialect(db);
-    ReadModel rows = model == null ? new ReadModel(db, dialect, task.owner(), tables) : model;
-    model = rows;
-    monitor.onAbandon(() -> dialect.abort(db));
+    ReadModel rows =
+        link.model == null ? new ReadModel(db, dialect, task.owner(), tables) : link.model;
+    link.model = rows;
+    boolean isCommitting = false;
+    boolean isReusable = false;
+    monitor.onAbandon(() -> {
+      try (turn) {
+        dialect.abort(db);
+      }
+    });
     try (var keepAlive = new KeepAlive(db, task.context().options().lease(), isOwner)) {
       if (dialect == Dialect.POSTGRESQL) {
         keepAlive.schedule();
+      }
+      if (!turn.isAlone()) {
+        dialect.setLockTimeout(db, PARALLEL_LOCK_TIMEOUT);
       }
       Coverage after = apply(rows, batch, next, monitor);
       if (step != null) {
@@ -290,25 +389,32 @@ final class ReadModelWriter implements AutoCloseable {
         // SQLite has a single write lock, so this transaction has held up any renewal.
         task.context().registry().renew(db, task.owner());
       }
+      isCommitting = true;
       db.commit();
       coverage = after;
+      isReusable = true;
       return null;
     } catch (FencedException e) {
       Database.rollback(db, e);
       throw e;
     } catch (Exception e) {
-      boolean causedByEvent = !Dialect.isTransient(e) && db.isValid(VALIDATION_TIMEOUT_SECONDS);
+      boolean mayConflict =
+          !turn.isAlone()
+              && (isCommitting ? Dialect.isRejectedCommit(e) : Dialect.isFromDatabase(e));
+      boolean mayContinue =
+          (mayConflict || !Dialect.isTransient(e)) && db.isValid(VALIDATION_TIMEOUT_SECONDS);
       Database.rollback(db, e);
       monitor.checkNotAbandoned();
-      if (!causedByEvent) {
+      if (!mayContinue) {
         throw new SQLTransientException(
             "cannot write a batch to the database: " + e.getMessage(), e);
       }
       rows.discard();
-      return e;
+      isReusable = true;
+      return mayConflict ? new Conflict() : e;
     } finally {
       monitor.onAbandon(() -> {});
-      returnToPool();
+      turn.release(link, isReusable);
     }
   }
 
@@ -391,20 +497,8 @@ final class ReadModelWriter implements AutoCloseable {
             && skipped.contains(new Quarantine.Skipped(event.stream(), event.revision())));
   }
 
-  /** Reading the log may need a connection from the same pool, so a writer must not keep one. */
-  private void returnToPool() throws SQLException {
-    if (database.mayBePooled()) {
-      close();
-    }
-  }
-
   @Override
   public void close() throws SQLException {
-    Connection db = connection;
-    connection = null;
-    model = null;
-    if (db != null) {
-      db.close(); // every transaction has already been committed or rolled back
-    }
+    task.gate().closeIdleConnections();
   }
 }

@@ -1,11 +1,11 @@
 package dev.trimaran.events.toolkit.projection;
 
+import dev.trimaran.events.toolkit.log.Timeouts;
 import dev.trimaran.events.toolkit.subscription.Backoff;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -59,6 +60,7 @@ final class Rebuild {
   private final Consumer<Progress> watcher;
   private final InterruptibleWaits waits = new InterruptibleWaits();
   private final SkippedErasures erasures = new SkippedErasures();
+  private final WriteGate gate;
   private final long startNanos = System.nanoTime();
 
   Rebuild(
@@ -72,6 +74,7 @@ final class Rebuild {
     this.generations = generations;
     this.projection = projection;
     this.watcher = watcher;
+    this.gate = new WriteGate(context, Timeouts.MAX);
   }
 
   /** Runs the rebuild, and returns once readers use the new tables. */
@@ -93,8 +96,8 @@ final class Rebuild {
     Ownership next = generations.createNext(projection, current, workers);
     try {
       int failures = 0;
-      catchUp(current, next);
-      while (!swap(current, next)) {
+      catchUp(current, next, workers);
+      while (!swap(current, next, workers)) {
         if (!SWAP_BACKOFF.again(++failures)) {
           throw new ProjectionException(
               """
@@ -104,7 +107,7 @@ final class Rebuild {
                   .formatted(projection.name()));
         }
         waits.sleep(SWAP_BACKOFF.pause(failures));
-        catchUp(current, next);
+        catchUp(current, next, workers);
       }
     } catch (SQLException | RuntimeException | InterruptedException e) {
       try {
@@ -122,7 +125,7 @@ final class Rebuild {
    * current generation. This can take several rounds, because the current generation keeps
    * advancing.
    */
-  private void catchUp(Ownership current, Ownership next)
+  private void catchUp(Ownership current, Ownership next, int workers)
       throws SQLException, InterruptedException {
     long closest = Long.MAX_VALUE;
     Instant since = clock.instant();
@@ -146,7 +149,7 @@ final class Rebuild {
                 projection.name(),
                 closest));
       }
-      fill(current, next, Collections.nCopies(positions.size(), head));
+      fill(task(current, next), head, work -> work.runTo(head, workers));
     }
   }
 
@@ -161,7 +164,7 @@ final class Rebuild {
   }
 
   /** Swaps the generations. Returns false if the swap should be retried later. */
-  private boolean swap(Ownership current, Ownership next)
+  private boolean swap(Ownership current, Ownership next, int workers)
       throws SQLException, InterruptedException {
     Ownership taken = generations.acquireAnyVersion(projection, "rebuild-" + UUID.randomUUID());
     boolean done = false;
@@ -171,12 +174,11 @@ final class Rebuild {
             "another rebuild of " + projection.name() + " finished first");
       }
       List<Long> positions = generations.positions(current);
-      fill(
-          current,
-          next,
-          Collections.nCopies(checkpointsOf(next).size(), Collections.min(positions)));
+      long lowest = Collections.min(positions);
+      var unused = checkpointsOf(next);
+      fill(task(current, next), lowest, work -> work.runTo(lowest, workers));
       generations.repartition(task(current, next), positions.size(), waits);
-      fill(current, next, positions);
+      fill(task(current, next), Collections.max(positions), work -> work.runTo(positions));
       generations.swap(projection, taken, next);
       report(Collections.max(positions), Collections.max(positions));
       done = true;
@@ -197,55 +199,38 @@ final class Rebuild {
 
   private ProjectionTask task(Ownership current, Ownership next) throws SQLException {
     return new ProjectionTask(
-        context, projection, next, generations.quarantinedPositions(current), erasures);
+        context, projection, next, generations.quarantinedPositions(current), erasures, gate);
   }
 
-  /** Advances each partition to its target position, in parallel. */
-  private void fill(Ownership current, Ownership next, List<Long> until)
+  private interface Target {
+    void reach(CatchUp work) throws SQLException, InterruptedException;
+  }
+
+  /** Advances the new generation on other threads, and reports the progress on this thread. */
+  private void fill(ProjectionTask task, long head, Target target)
       throws SQLException, InterruptedException {
-    ProjectionTask task = task(current, next);
-    List<PartitionWorker> parts = new ArrayList<>();
     var workerWaits = new InterruptibleWaits();
-    try (var threads = Executors.newThreadPerTaskExecutor(Thread.ofPlatform().daemon().factory())) {
-      var completions = new ExecutorCompletionService<Boolean>(threads);
-      for (int i = 0; i < until.size(); i++) {
-        var part = new PartitionWorker(task, new Partition(i, until.size()), workerWaits);
-        long end = until.get(i);
-        parts.add(part);
-        completions.submit(() -> {
-          try (part) {
-            part.runTo(end);
-          }
-          return true;
-        });
-      }
+    ThreadFactory factory = Thread.ofPlatform().daemon().name("projection-rebuild").factory();
+    // The reader ends first, because it submits work to the writers.
+    try (var writers = Executors.newCachedThreadPool(factory);
+        var reader = Executors.newSingleThreadExecutor(factory)) {
+      var work = new CatchUp(task, generations, workerWaits, writers);
+      var completions = new ExecutorCompletionService<Boolean>(reader);
+      completions.submit(() -> {
+        target.reach(work);
+        return true;
+      });
       try {
-        for (int left = parts.size(); left > 0; ) {
-          Future<Boolean> finished =
-              completions.poll(REPORT_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-          report(
-              parts.stream().mapToLong(PartitionWorker::position).min().orElse(0),
-              Collections.max(until));
-          if (finished != null) {
-            check(finished);
-            left--;
-          }
+        Future<Boolean> finished = null;
+        while (finished == null) {
+          finished = completions.poll(REPORT_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+          report(work.position(), head);
         }
+        finished.get();
+      } catch (ExecutionException e) {
+        CatchUp.rethrow(e.getCause());
       } finally {
-        workerWaits.close(); // stops the other workers if one has failed
-      }
-    }
-  }
-
-  private static void check(Future<Boolean> part) throws SQLException, InterruptedException {
-    try {
-      part.get();
-    } catch (ExecutionException e) {
-      switch (e.getCause()) {
-        case SQLException failure -> throw failure;
-        case RuntimeException failure -> throw failure;
-        case null, default ->
-            throw new ProjectionException("a rebuild worker stopped unexpectedly", e);
+        workerWaits.close(); // Stops the workers if this thread has failed.
       }
     }
   }

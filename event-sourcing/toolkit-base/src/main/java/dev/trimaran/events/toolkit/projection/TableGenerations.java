@@ -4,6 +4,7 @@ import dev.trimaran.events.toolkit.worker.core.Coverage;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -224,10 +225,9 @@ final class TableGenerations {
       return positions.size();
     }
     long furthest = positions.stream().mapToLong(Coverage::position).reduce(0, Math::max);
-    for (int i = 0; i < positions.size(); i++) {
-      try (var part = new PartitionWorker(task, new Partition(i, positions.size()), waits)) {
-        part.runTo(furthest);
-      }
+    if (positions.stream().anyMatch(each -> each.position() < furthest)) {
+      new CatchUp(task, this, waits, Runnable::run)
+          .runTo(Collections.nCopies(positions.size(), furthest));
     }
     context
         .database()

@@ -44,14 +44,11 @@ class FencedSkipTest {
       assertThatThrownBy(() -> projector.skip(projection, "order"))
           .isInstanceOf(ProjectionException.class);
 
-      var retry =
-          new QuarantineRetry(
-              paused.context,
-              paused.generations,
-              projection,
-              "order",
-              paused.context.newMonitor(projection));
-      assertThatThrownBy(() -> retry.run(former, true)).isInstanceOf(FencedException.class);
+      var task = new ProjectionTask(paused.context, projection, former);
+      try (var retries =
+          new RequestedRetries(task, paused.waits, paused.context.newMonitor(projection))) {
+        assertThatThrownBy(() -> retries.retry("order", true)).isInstanceOf(FencedException.class);
+      }
 
       assertThat(Quarantine.skipped(db, "shop"))
           .containsExactly(new Quarantine.Skipped("order", 0));

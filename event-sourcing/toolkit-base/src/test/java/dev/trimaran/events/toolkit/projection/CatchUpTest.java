@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class PartitionWorkerTest {
+class CatchUpTest {
 
   @TempDir private Path directory = Path.of("");
 
@@ -46,13 +46,8 @@ class PartitionWorkerTest {
     Ownership owner = generations.acquireByForce(deposits, "test");
 
     commits.set(0);
-    try (var part =
-        new PartitionWorker(
-            new ProjectionTask(context, deposits, owner),
-            Partition.ALL,
-            new InterruptibleWaits())) {
-      part.runTo(1);
-    }
+    var task = new ProjectionTask(context, deposits, owner);
+    new CatchUp(task, generations, new InterruptibleWaits(), Runnable::run).runTo(List.of(1L));
 
     assertThat(commits.get()).isGreaterThan(1);
     assertThat(generations.positions(owner)).isEqualTo(List.of(1L));
