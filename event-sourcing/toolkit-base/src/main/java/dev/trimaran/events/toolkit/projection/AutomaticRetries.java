@@ -38,7 +38,7 @@ final class AutomaticRetries {
 
   /** Retries the streams of some partitions. After an exception, the writers must be discarded. */
   void run(ProjectionTask task, Collection<ReadModelWriter> writers, CallMonitor monitor)
-      throws SQLException {
+      throws SQLException, InterruptedException {
     List<QuarantineRetry.Target> due = new ArrayList<>();
     for (ReadModelWriter writer : writers) {
       for (Quarantined entry : writer.quarantined()) {

@@ -169,7 +169,7 @@ final class Database {
     return found;
   }
 
-  private static void bind(PreparedStatement statement, Object[] values) throws SQLException {
+  static void bind(PreparedStatement statement, Object... values) throws SQLException {
     for (int i = 0; i < values.length; i++) {
       statement.setObject(i + 1, values[i]);
     }

@@ -49,10 +49,6 @@ final class InterruptibleWaits {
     }
   }
 
-  synchronized boolean isClosed() {
-    return closed;
-  }
-
   synchronized void close() {
     closed = true;
     waiting.forEach(Thread::interrupt);

@@ -4,10 +4,12 @@ import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.status.HungCall;
+import dev.trimaran.events.toolkit.status.Lag;
 import dev.trimaran.events.toolkit.status.WorkerException;
 import dev.trimaran.events.toolkit.worker.Adapter;
 import dev.trimaran.events.toolkit.worker.CallMonitor;
 import dev.trimaran.events.toolkit.worker.EventPayload;
+import dev.trimaran.events.toolkit.worker.WorkerClock;
 import dev.trimaran.events.toolkit.worker.core.Coverage;
 import dev.trimaran.events.toolkit.worker.core.Result;
 import dev.trimaran.events.toolkit.worker.core.Task;
@@ -15,6 +17,7 @@ import dev.trimaran.events.toolkit.worker.history.HistoryReader;
 import dev.trimaran.events.toolkit.worker.history.LostHistoryException;
 import java.sql.Connection;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The adapter of a <em>live</em> projection, which handles only new events, on every instance. It
@@ -109,6 +112,11 @@ final class LiveProjection extends ProjectionAdapter implements Adapter.Committi
             + " "
             + failure.getMessage()
             + ". It has stopped, because the log has lost events: restart the application");
+  }
+
+  @Override
+  Optional<Lag> storedLag(WorkerClock clock) {
+    return lagFrom(Coverage.at(position, settings().types()));
   }
 
   @Override

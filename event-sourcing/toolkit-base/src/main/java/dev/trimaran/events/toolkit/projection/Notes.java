@@ -2,9 +2,12 @@ package dev.trimaran.events.toolkit.projection;
 
 import dev.trimaran.events.toolkit.status.HungCall;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Accesses the table {@code trimaran_notes}, in which operators leave requests for a projection's
@@ -15,6 +18,10 @@ final class Notes {
 
   /** A request names the failed event's position, so executing it twice is harmless. */
   record Request(String stream, long position, boolean skip) {
+    private String key() {
+      return kind() + position;
+    }
+
     private String kind() {
       return skip ? "skip" : "retry";
     }
@@ -37,16 +44,28 @@ final class Notes {
         projection);
   }
 
-  static int add(Connection db, String projection, Request request) throws SQLException {
-    remove(db, projection, request);
-    return Database.update(
-        db,
-        INSERT,
-        projection,
-        request.kind(),
-        request.position(),
-        Quarantine.encode(request.stream()),
-        System.currentTimeMillis());
+  /** Stores the requests that are not stored yet. */
+  static void add(Connection db, String projection, List<Request> requests) throws SQLException {
+    // The row lock keeps two operators from inserting the same request.
+    Database.update(db, "UPDATE trimaran_projections SET epoch = epoch WHERE name = ?", projection);
+    Set<String> keys = new HashSet<>();
+    requests(db, projection).forEach(stored -> keys.add(stored.key()));
+    try (PreparedStatement insert = db.prepareStatement(INSERT)) {
+      for (Request request : requests) {
+        boolean isNew = keys.add(request.key());
+        if (isNew) {
+          Database.bind(
+              insert,
+              projection,
+              request.kind(),
+              request.position(),
+              Quarantine.encode(request.stream()),
+              System.currentTimeMillis());
+          insert.addBatch();
+        }
+      }
+      var unused = insert.executeBatch();
+    }
   }
 
   static int remove(Connection db, String projection, Request request) throws SQLException {

@@ -1,20 +1,20 @@
 package dev.trimaran.events.toolkit.projection;
 
 import dev.trimaran.events.toolkit.log.EventLogException;
-import dev.trimaran.events.toolkit.log.EventQuery;
-import dev.trimaran.events.toolkit.log.Read;
+import dev.trimaran.events.toolkit.status.Lag;
 import dev.trimaran.events.toolkit.worker.Adapter;
+import dev.trimaran.events.toolkit.worker.WorkerClock;
 import dev.trimaran.events.toolkit.worker.core.Coverage;
 import dev.trimaran.events.toolkit.worker.core.Notice;
 import dev.trimaran.events.toolkit.worker.core.Result;
 import dev.trimaran.events.toolkit.worker.core.Versions;
 import dev.trimaran.events.toolkit.worker.history.History;
-import dev.trimaran.events.toolkit.worker.history.HistoryReader;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
@@ -176,12 +176,18 @@ final class OwnedProjection extends ProjectionAdapter {
 
   /** Checks that a checkpoint belongs to this log. A checkpoint without a history is trusted. */
   void verify(Coverage coverage, @Nullable History history) {
-    var query = new EventQuery(List.of(new EventQuery.Item(coverage.types(), List.of())));
     verifying(() -> {
-      new HistoryReader(log(), Read.matching(query), null)
-          .verify(history == null ? History.reaching(coverage.position()) : history);
+      StoredProgress.verify(log(), coverage, history);
       return true;
     });
+  }
+
+  @Override
+  Optional<Lag> storedLag(WorkerClock clock) throws SQLException {
+    return context
+        .database()
+        .read(db -> StoredProgress.read(db, ProjectionRegistry.find(db, projection.name())))
+        .lag(log(), clock, settings().types());
   }
 
   @Override

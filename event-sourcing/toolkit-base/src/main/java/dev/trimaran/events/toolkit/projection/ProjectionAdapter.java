@@ -4,17 +4,23 @@ import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.status.HungCall;
+import dev.trimaran.events.toolkit.status.Lag;
 import dev.trimaran.events.toolkit.worker.Adapter;
 import dev.trimaran.events.toolkit.worker.EventPayload;
+import dev.trimaran.events.toolkit.worker.LagMeter;
 import dev.trimaran.events.toolkit.worker.Worker;
 import dev.trimaran.events.toolkit.worker.WorkerClock;
+import dev.trimaran.events.toolkit.worker.core.Coverage;
 import dev.trimaran.events.toolkit.worker.core.Item;
 import dev.trimaran.events.toolkit.worker.core.Notice;
+import dev.trimaran.events.toolkit.worker.core.Remaining;
 import dev.trimaran.events.toolkit.worker.core.Settings;
 import dev.trimaran.events.toolkit.worker.history.LostHistoryException;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +51,14 @@ abstract class ProjectionAdapter implements Adapter {
   /** The number of consecutive failures, as of the last report. */
   volatile int failures;
 
+  private volatile WorkerClock clock = WorkerClock.SYSTEM;
+
+  /** The coverage in this tenure's last report. */
+  private volatile @Nullable Coverage reportedCoverage;
+
+  /** Used only by the thread that delivers the notices. */
+  private @Nullable LagMeter meter;
+
   ProjectionAdapter(ProjectionContext context, Projection projection) {
     this.context = context;
     this.projection = projection;
@@ -70,7 +84,56 @@ abstract class ProjectionAdapter implements Adapter {
 
   abstract List<Quarantined> quarantined();
 
+  /** Measures the lag of the checkpoint, whichever instance has written it. */
+  abstract Optional<Lag> storedLag(WorkerClock clock) throws SQLException;
+
+  Optional<Lag> lag() {
+    try {
+      return storedLag(clock);
+    } catch (SQLException e) {
+      // The lag grows during an outage of the database, and the owner knows where it has stopped.
+      return Optional.ofNullable(reportedCoverage).flatMap(this::lagFrom);
+    }
+  }
+
+  Optional<Lag> lagFrom(Coverage coverage) {
+    return hasLostHistory
+        ? Optional.empty()
+        : Optional.of(LagMeter.measure(log(), clock, remaining(coverage)));
+  }
+
+  private Remaining remaining(Coverage coverage) {
+    long oldest =
+        quarantined().stream().mapToLong(Quarantined::position).min().orElse(Settings.NEVER);
+    return Remaining.of(coverage, List.of(), null).withBacklogFrom(oldest);
+  }
+
+  /** Reports the lag before the first batch. */
+  void reportStart(Coverage coverage) {
+    if (context.reporter().hasListeners()) {
+      lagFrom(coverage)
+          .ifPresent(lag ->
+              context.reporter().progressed(projection.name(), 0, lag, quarantined().size()));
+    }
+  }
+
+  private void reportProgress(Notice.Progressed progress) {
+    Coverage coverage = progress.remaining().coverage();
+    reportedPosition = progress.position();
+    reportedCoverage = coverage;
+    if (context.reporter().hasListeners()) {
+      if (meter == null) {
+        meter = new LagMeter(log(), clock);
+      }
+      Lag lag = meter.report(progress, remaining(coverage));
+      context
+          .reporter()
+          .progressed(projection.name(), progress.events(), lag, quarantined().size());
+    }
+  }
+
   Worker newWorker(WorkerClock clock) {
+    this.clock = clock;
     return new Worker(this, clock, context.abandonedKeys(projection));
   }
 
@@ -129,15 +192,13 @@ abstract class ProjectionAdapter implements Adapter {
   @Override
   public void report(Notice notice) {
     if (notice instanceof Notice.Progressed progress) {
-      reportedPosition = progress.position();
-      context
-          .reporter()
-          .progressed(
-              projection.name(), progress.events(), progress.behind(), quarantined().size());
+      reportProgress(progress);
     } else if (notice instanceof Notice.Failure failure) {
       failures = failure instanceof Notice.Failed failed ? failed.count() : failures;
       context.reporter().failed(projection.name(), failure.cause());
     } else if (notice instanceof Notice.Ended) {
+      meter = null;
+      reportedCoverage = null;
       context.reporter().ended(projection.name());
     }
   }

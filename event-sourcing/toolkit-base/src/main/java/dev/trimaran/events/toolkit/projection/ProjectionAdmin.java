@@ -1,70 +1,129 @@
 package dev.trimaran.events.toolkit.projection;
 
+import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.process.Stuck;
 import dev.trimaran.events.toolkit.process.WorkerAdmin;
 import dev.trimaran.events.toolkit.process.WorkerStatus;
+import dev.trimaran.events.toolkit.status.HungCall;
+import dev.trimaran.events.toolkit.status.Lag;
+import dev.trimaran.events.toolkit.worker.WorkerClock;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
-/** Controls the projections of a database. */
-record ProjectionAdmin(Database database) implements WorkerAdmin {
+/** Controls the projections of a database. Only the lag needs the log. */
+record ProjectionAdmin(Database database, @Nullable EventLog log) implements WorkerAdmin {
   private static final ProjectionRegistry REGISTRY =
       new ProjectionRegistry(InstantSource.system(), Options.DEFAULT.lease());
 
-  @Override
-  public List<WorkerStatus> list() {
+  private record Stored(
+      String name,
+      boolean leased,
+      StoredProgress progress,
+      List<Stuck> stuck,
+      List<HungCall> hung) {
+    static Stored read(Connection db, Ownership current) throws SQLException {
+      String name = current.projection();
+      boolean leased = !REGISTRY.holder(db, name).isEmpty();
+      List<Stuck> stuck =
+          Quarantine.list(db, name, current.generation()).stream()
+              .map(each -> new Stuck(each.stream(), each.position(), each.error()))
+              .toList();
+      return new Stored(
+          name,
+          leased,
+          StoredProgress.read(db, current),
+          stuck,
+          leased ? Notes.hung(db, name) : List.of());
+    }
+  }
+
+  private <T> T read(Database.Work<T> work) {
     try {
       database.prepare();
-      return database.read(db -> {
-        List<WorkerStatus> all = new ArrayList<>();
-        for (ProjectionState state : ProjectionState.all(db)) {
-          all.add(status(db, state));
-        }
-        return all;
-      });
+      return database.read(work);
     } catch (SQLException e) {
       throw Projector.wrapFailure("list", "projections", e);
     }
   }
 
-  private static WorkerStatus status(Connection db, ProjectionState state) throws SQLException {
-    boolean leased = !REGISTRY.holder(db, state.name()).isEmpty();
-    List<String> missed =
-        CheckpointDetails.read(
-                db, new Ownership(state.name(), state.generation(), state.version(), 0))
-            .stream()
-            .flatMap(row -> row.coverage(List.of()).missed().keySet().stream())
-            .distinct()
-            .sorted()
-            .toList();
-    return new WorkerStatus(
-        state.name(),
-        leased,
-        Optional.empty(),
-        state.position(),
-        OptionalLong.empty(),
-        state.quarantined().stream()
-            .map(each -> new Stuck(each.stream(), each.position(), each.error()))
-            .toList(),
-        leased ? Notes.hung(db, state.name()) : List.of(),
-        missed);
+  private static Ownership current(Connection db, String name) throws SQLException {
+    Ownership current = ProjectionRegistry.find(db, name);
+    if (current == null) {
+      throw new IllegalArgumentException(
+          "the database has no projection named %s, only %s"
+              .formatted(name, ProjectionRegistry.names(db)));
+    }
+    return current;
+  }
+
+  private Stored get(String name) {
+    return read(db -> Stored.read(db, current(db, name)));
+  }
+
+  @Override
+  public List<WorkerStatus> list() {
+    return read(ProjectionAdmin::all).stream().map(this::statusOf).toList();
+  }
+
+  private static List<Stored> all(Connection db) throws SQLException {
+    List<Stored> all = new ArrayList<>();
+    for (String name : ProjectionRegistry.names(db)) {
+      Ownership current = ProjectionRegistry.find(db, name);
+      if (current != null) {
+        all.add(Stored.read(db, current));
+      }
+    }
+    return all;
   }
 
   @Override
   public WorkerStatus status(String name) {
-    List<WorkerStatus> all = list();
-    return all.stream()
-        .filter(each -> each.name().equals(name))
-        .findFirst()
-        .orElseThrow(() ->
-            new IllegalArgumentException(
-                "the database has no projection named %s, only %s"
-                    .formatted(name, all.stream().map(WorkerStatus::name).toList())));
+    return statusOf(get(name));
+  }
+
+  private WorkerStatus statusOf(Stored stored) {
+    StoredProgress progress = stored.progress();
+    OptionalLong lag = lagOf(progress).stream().mapToLong(Lag::inputs).findFirst();
+    return new WorkerStatus(
+        stored.name(),
+        stored.leased(),
+        Optional.empty(),
+        progress.position(),
+        lag,
+        stored.stuck(),
+        stored.hung(),
+        progress.missedTypes());
+  }
+
+  @Override
+  public Optional<Lag> lag(String name) {
+    return lagOf(read(db -> StoredProgress.read(db, current(db, name))));
+  }
+
+  private Optional<Lag> lagOf(StoredProgress progress) {
+    return log == null ? Optional.empty() : progress.lag(log, WorkerClock.SYSTEM, List.of());
+  }
+
+  @Override
+  public List<Stuck> retryAll(String name) {
+    List<Stuck> stuck = get(name).stuck();
+    // A position holds one request, and an interrupted retry can share its position with another
+    // stream's failure. The failure comes first, because the owner resumes interrupted retries
+    // itself.
+    store(
+        name,
+        stuck.stream()
+            .sorted(Comparator.comparing(each -> each.reason().equals(Quarantine.NOT_ATTEMPTED)))
+            .toList(),
+        false);
+    return stuck;
   }
 
   @Override
@@ -79,7 +138,7 @@ record ProjectionAdmin(Database database) implements WorkerAdmin {
 
   private Stuck request(String name, String stream, boolean skip) {
     Stuck stuck =
-        status(name).stuck().stream()
+        get(name).stuck().stream()
             .filter(each -> each.key().equals(stream))
             .findFirst()
             .orElseThrow(() ->
@@ -90,23 +149,31 @@ record ProjectionAdmin(Database database) implements WorkerAdmin {
       throw new IllegalStateException(
           "the next event of " + stream + " has not failed: retry the stream first");
     }
+    store(name, List.of(stuck), skip);
+    return stuck;
+  }
+
+  private void store(String name, List<Stuck> streams, boolean skip) {
+    List<Notes.Request> requests =
+        streams.stream().map(each -> new Notes.Request(each.key(), each.position(), skip)).toList();
     try {
-      database.transaction(
-          db -> Notes.add(db, name, new Notes.Request(stream, stuck.position(), skip)));
+      database.transaction(db -> {
+        Notes.add(db, name, requests);
+        return true;
+      });
     } catch (SQLException e) {
       throw Projector.wrapFailure("retry", name, e);
     }
-    return stuck;
   }
 
   @Override
   public void reset(String name) {
-    Projector.reset(database, status(name).name(), false);
+    Projector.reset(database, get(name).name(), false);
   }
 
   @Override
   public void delete(String name) {
-    if (status(name).leased()) {
+    if (get(name).leased()) {
       throw new IllegalStateException(
           "projection " + name + " is running and would create its tables again: stop it first");
     }

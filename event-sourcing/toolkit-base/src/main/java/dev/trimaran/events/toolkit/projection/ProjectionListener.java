@@ -15,7 +15,7 @@ public interface ProjectionListener {
    * Called after a worker has processed events or has waited about one second for new events.
    *
    * @param events the number of events since the last call, including events of quarantined streams
-   * @param behind the number of events, across all streams, that the projection has not read yet
+   * @param behind the number of {@linkplain Lag#events events} of the projection's types that wait
    * @param quarantined the number of streams that are suspended because one of their events failed
    */
   default void progressed(String projection, int events, long behind, int quarantined) {}

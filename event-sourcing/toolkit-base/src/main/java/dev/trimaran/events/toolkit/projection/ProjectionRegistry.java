@@ -210,6 +210,11 @@ final class ProjectionRegistry {
     }
   }
 
+  static List<String> names(Connection db) throws SQLException {
+    return query(
+        db, "SELECT name FROM trimaran_projections ORDER BY name", row -> row.getString(1));
+  }
+
   /** Returns the ID of the lease holder, or an empty string if the lease is free or has expired. */
   String holder(Connection db, String name) throws SQLException {
     return String.join(

@@ -3,6 +3,7 @@ package dev.trimaran.events.toolkit.projection;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
 import dev.trimaran.events.toolkit.status.HungCall;
+import dev.trimaran.events.toolkit.status.Lag;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -36,8 +37,13 @@ final class ProjectionReporter {
         onQuarantine, Stream.concat(listeners.stream(), Stream.of(other)).toList());
   }
 
-  void progressed(String projection, int events, long behind, int quarantined) {
-    notifyListeners(listener -> listener.progressed(projection, events, behind, quarantined));
+  boolean hasListeners() {
+    return !listeners.isEmpty();
+  }
+
+  void progressed(String projection, int events, Lag lag, int quarantined) {
+    notifyListeners(listener -> listener.lagMeasured(projection, lag));
+    notifyListeners(listener -> listener.progressed(projection, events, lag.inputs(), quarantined));
   }
 
   /** Reports that a stream has been quarantined (suspended) because one of its events failed. */

@@ -4,6 +4,7 @@ import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.log.ProjectionReport;
 import dev.trimaran.events.toolkit.log.Timeouts;
+import dev.trimaran.events.toolkit.status.Lag;
 import dev.trimaran.events.toolkit.subscription.Backoff;
 import dev.trimaran.events.toolkit.worker.RunningWorker;
 import dev.trimaran.events.toolkit.worker.WorkerClock;
@@ -160,6 +161,11 @@ final class ProjectionRun implements RunningProjection {
       return adapter().hasLostHistory ? -1 : own;
     }
     return running.isStarted() ? adapter().storedPosition() : -1;
+  }
+
+  @Override
+  public Optional<Lag> lag() {
+    return adapter().lag();
   }
 
   @Override

@@ -106,7 +106,7 @@ final class ProjectionSession implements Adapter.CommittingSession {
       adapter.retries.retain(adapter.quarantined());
       adapter.lastFailure = null;
       if (isInline()) {
-        context.reporter().progressed(name(), 0, 0, adapter.quarantined().size());
+        adapter.reportStart(partitions.getFirst());
       }
       return new Result.Loaded(partitions, dropped);
     } catch (FencedException e) {
@@ -114,14 +114,15 @@ final class ProjectionSession implements Adapter.CommittingSession {
     }
   }
 
-  private List<Coverage> openPartitions(int parts, CallMonitor monitor) throws SQLException {
+  private List<Coverage> openPartitions(int parts, CallMonitor monitor)
+      throws SQLException, InterruptedException {
     Map<Integer, ReadModelWriter> opened = new TreeMap<>();
     try {
       for (int part = 0; part < parts; part++) {
         opened.put(part, newWriter(new Partition(part, parts)));
       }
       retryUnreadable(opened, monitor);
-    } catch (SQLException | RuntimeException | Error e) {
+    } catch (Exception | Error e) {
       try (var unused = new Writers(List.copyOf(opened.values()))) {
         throw e;
       }
@@ -135,7 +136,7 @@ final class ProjectionSession implements Adapter.CommittingSession {
     return opened.values().stream().map(ReadModelWriter::coverage).toList();
   }
 
-  private void executeRequests(CallMonitor monitor) throws SQLException {
+  private void executeRequests(CallMonitor monitor) throws SQLException, InterruptedException {
     List<Notes.Request> requests = context.database().read(db -> Notes.requests(db, name()));
     if (!requests.isEmpty()) {
       try (var retries = new RequestedRetries(task, adapter.waits, monitor)) {
@@ -148,7 +149,7 @@ final class ProjectionSession implements Adapter.CommittingSession {
    * Waits until missed events have been delivered, because they can precede a quarantined event.
    */
   private void retryUnreadable(Map<Integer, ReadModelWriter> partitions, CallMonitor monitor)
-      throws SQLException {
+      throws SQLException, InterruptedException {
     Map<Integer, ReadModelWriter> due = new TreeMap<>(partitions);
     due.entrySet()
         .removeIf(

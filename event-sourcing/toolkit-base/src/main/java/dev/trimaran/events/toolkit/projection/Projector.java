@@ -274,7 +274,7 @@ public final class Projector {
   }
 
   private interface Request {
-    void execute(RequestedRetries retries) throws SQLException;
+    void execute(RequestedRetries retries) throws SQLException, InterruptedException;
   }
 
   private List<Quarantined> release(Projection projection, Request request) {
@@ -290,6 +290,13 @@ public final class Projector {
       }
     } catch (SQLException e) {
       throw wrapFailure("retry", projection.name(), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new ProjectionException(
+          "the retry of projection "
+              + projection.name()
+              + " was interrupted: retry again to continue",
+          e);
     }
   }
 
@@ -321,7 +328,15 @@ public final class Projector {
    * the database fails.
    */
   public static WorkerAdmin admin(DataSource database) {
-    return new ProjectionAdmin(new Database(database));
+    return new ProjectionAdmin(new Database(database), null);
+  }
+
+  /**
+   * Like {@link #admin(DataSource)}, but also measures the {@linkplain WorkerAdmin#lag lag}. The
+   * lag is empty for a projection whose checkpoint does not belong to the given log.
+   */
+  public static WorkerAdmin admin(DataSource database, EventLog log) {
+    return new ProjectionAdmin(new Database(database), log);
   }
 
   /** Returns the state of every projection in a database. */

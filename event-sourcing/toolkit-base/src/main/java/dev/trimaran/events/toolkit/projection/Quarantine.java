@@ -3,6 +3,7 @@ package dev.trimaran.events.toolkit.projection;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.worker.FailureText;
 import dev.trimaran.events.toolkit.worker.PersonalData;
+import dev.trimaran.events.toolkit.worker.core.Settings;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -50,6 +51,17 @@ final class Quarantine {
       throws SQLException {
     return list(db, projection, generation).stream()
         .collect(Collectors.toMap(Quarantined::stream, Quarantined::position));
+  }
+
+  /** Returns the position of the oldest waiting event, or {@link Settings#NEVER}. */
+  static long oldest(Connection db, Ownership owner) throws SQLException {
+    return Database.query(
+            db,
+            "SELECT MIN(from_position) FROM trimaran_quarantine WHERE projection = ? AND generation = ?",
+            row -> row.getObject(1) == null ? Settings.NEVER : row.getLong(1),
+            owner.projection(),
+            owner.generation())
+        .getFirst();
   }
 
   static void add(Connection db, Ownership owner, Quarantined event) throws SQLException {

@@ -9,6 +9,7 @@ import dev.trimaran.events.toolkit.worker.CallMonitor;
 import dev.trimaran.events.toolkit.worker.core.Coverage;
 import java.lang.System.Logger.Level;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -19,7 +20,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CancellationException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -77,7 +77,7 @@ final class QuarantineRetry {
   }
 
   /** Retries each stream once, oldest first. After an exception, the writers must be discarded. */
-  void run(List<Target> targets) throws SQLException {
+  void run(List<Target> targets) throws SQLException, InterruptedException {
     if (targets.isEmpty()) {
       return;
     }
@@ -112,13 +112,14 @@ final class QuarantineRetry {
   }
 
   private interface Work {
-    void run() throws SQLException;
+    void run() throws SQLException, InterruptedException;
   }
 
   /**
    * Returns a failure that keeps a stream in quarantine. An outage ends the whole retry instead.
    */
-  private static @Nullable RuntimeException failureOf(Work work) throws SQLException {
+  private static @Nullable RuntimeException failureOf(Work work)
+      throws SQLException, InterruptedException {
     try {
       work.run();
       return null;
@@ -130,7 +131,7 @@ final class QuarantineRetry {
     }
   }
 
-  private void replayStream(Target target) throws SQLException {
+  private void replayStream(Target target) throws SQLException, InterruptedException {
     if (target.skip()) {
       skip(target);
     }
@@ -156,7 +157,7 @@ final class QuarantineRetry {
         .flatMap(Collection::stream);
   }
 
-  private void replayHidden() throws SQLException {
+  private void replayHidden() throws SQLException, InterruptedException {
     Collection<Target> targets = hidden.values();
     List<String> types =
         targets.stream()
@@ -188,16 +189,14 @@ final class QuarantineRetry {
     }
   }
 
-  private void accept(List<RecordedEvent> page) throws SQLException {
+  private void accept(List<RecordedEvent> page) throws SQLException, InterruptedException {
     monitor.held().add(page, monitor.nowMs());
     // Many pages in a row may be empty.
     keepRunning();
   }
 
-  private void keepRunning() throws SQLException {
-    if (waits.isClosed()) {
-      throw new CancellationException("the projection was closed");
-    }
+  private void keepRunning() throws SQLException, InterruptedException {
+    waits.sleep(Duration.ZERO); // Throws if the projection was closed.
     if (context.registry().isDue(renewal)) {
       renewal = context.registry().nextRenewal();
       context
@@ -226,7 +225,8 @@ final class QuarantineRetry {
     target.writer().omit(event);
   }
 
-  private void replay(Target target, RecordedEvent event) throws SQLException {
+  private void replay(Target target, RecordedEvent event)
+      throws SQLException, InterruptedException {
     keepRunning();
     ReadModelWriter writer = target.writer();
     String stream = target.stream();
@@ -265,7 +265,8 @@ final class QuarantineRetry {
     return key;
   }
 
-  private void finish(Target target, @Nullable RuntimeException failure) throws SQLException {
+  private void finish(Target target, @Nullable RuntimeException failure)
+      throws SQLException, InterruptedException {
     if (failure == null) {
       keepRunning();
       target.writer().execute(db -> Quarantine.remove(db, task.owner(), key(target)), monitor);

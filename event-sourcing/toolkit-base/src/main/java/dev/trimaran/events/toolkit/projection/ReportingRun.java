@@ -2,6 +2,7 @@ package dev.trimaran.events.toolkit.projection;
 
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.ProjectionReport;
+import dev.trimaran.events.toolkit.status.Lag;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -90,6 +91,11 @@ final class ReportingRun implements RunningProjection {
   @Override
   public long position() {
     return run.position();
+  }
+
+  @Override
+  public Optional<Lag> lag() {
+    return run.lag();
   }
 
   @Override

@@ -51,7 +51,7 @@ final class RequestedRetries implements AutoCloseable {
   }
 
   /** Retries one stream, and throws if it stays in quarantine. */
-  void retry(String stream, boolean skip) throws SQLException {
+  void retry(String stream, boolean skip) throws SQLException, InterruptedException {
     if (writers.of(stream).quarantined(stream) == null) {
       throw new ProjectionException(
           "stream %s is not in quarantine for projection %s".formatted(stream, name()));
@@ -65,13 +65,13 @@ final class RequestedRetries implements AutoCloseable {
     }
   }
 
-  void retryAll() throws SQLException {
+  void retryAll() throws SQLException, InterruptedException {
     new QuarantineRetry(task, waits, monitor, (target, failure) -> report(failure))
         .run(quarantined().stream().map(entry -> target(entry.stream(), false)).toList());
   }
 
   /** Executes stored requests, and removes each request as soon as its stream is finished. */
-  void execute(List<Notes.Request> requests) throws SQLException {
+  void execute(List<Notes.Request> requests) throws SQLException, InterruptedException {
     Map<String, Notes.Request> due = new LinkedHashMap<>();
     List<Notes.Request> later = new ArrayList<>();
     for (Notes.Request request : requests) {

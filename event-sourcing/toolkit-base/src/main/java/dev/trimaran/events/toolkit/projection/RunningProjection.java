@@ -1,5 +1,7 @@
 package dev.trimaran.events.toolkit.projection;
 
+import dev.trimaran.events.toolkit.log.EventLogException;
+import dev.trimaran.events.toolkit.status.Lag;
 import dev.trimaran.events.toolkit.status.WorkerException;
 import java.time.Duration;
 import java.util.Optional;
@@ -24,6 +26,16 @@ public interface RunningProjection extends AutoCloseable {
 
   /** Returns the first position that the read model does not reflect yet. */
   long position();
+
+  /**
+   * Measures how far the read model is behind, also on a standby. The result is empty if the
+   * checkpoint is unavailable or does not belong to the log.
+   *
+   * @throws EventLogException if the log fails
+   */
+  default Optional<Lag> lag() {
+    return Optional.empty();
+  }
 
   /**
    * Returns the failure that currently blocks the projection, if any. The projection retries

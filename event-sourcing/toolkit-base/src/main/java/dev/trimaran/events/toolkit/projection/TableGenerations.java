@@ -183,16 +183,6 @@ final class TableGenerations {
     }
   }
 
-  /** Renews the lease of an owned projection. */
-  void renew(Ownership owner) throws SQLException {
-    context
-        .database()
-        .transaction(db -> {
-          context.registry().renew(db, owner);
-          return true;
-        });
-  }
-
   /** Releases an owned projection. */
   void release(Ownership owner) throws SQLException {
     context

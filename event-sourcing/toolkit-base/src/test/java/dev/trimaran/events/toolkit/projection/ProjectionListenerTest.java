@@ -63,7 +63,7 @@ class ProjectionListenerTest {
     }
     assertThat(drain())
         .containsExactly(
-            "0 events, 0 behind, 0 quarantined", // it has found out where it is
+            "0 events, 3 behind, 0 quarantined", // before the first batch
             "1 events, 2 behind, 0 quarantined",
             "1 events, 1 behind, 0 quarantined",
             "1 events, 0 behind, 0 quarantined",
