@@ -26,12 +26,15 @@ import org.jspecify.annotations.Nullable;
  * @param versions see {@link Versions}
  * @param unreadableEvents for each key that is a stream, the time after which deadlines wait
  * @param unreadableStates the processes that are stuck because a call could not read its data
+ * @param settled the processes that are catching up, and whose steps before {@code undoneFrom} are
+ *     finished
  * @param waiting set if the followed types are listed as missed only because of waiting events
  */
 record Deployment(
     Map<String, Integer> versions,
     Map<String, Long> unreadableEvents,
     List<String> unreadableStates,
+    List<String> settled,
     @Nullable Waiting waiting,
     List<SharedScope> scopes,
     Map<String, MissedPrefix> prefixes) {
@@ -47,10 +50,12 @@ record Deployment(
       Versions versions, Checkpoint checkpoint, Coverage stored, List<StoredBacklog> backlogs) {
     Map<String, Long> events = new TreeMap<>();
     List<String> states = new ArrayList<>();
+    List<String> settled = new ArrayList<>();
     for (StoredBacklog backlog : backlogs) {
       switch (backlog.obstacle()) {
         case Obstacle.UnreadableEvent(long holdsAfterUs) -> events.put(backlog.key(), holdsAfterUs);
         case Obstacle.UnreadableState() -> states.add(backlog.key());
+        case Obstacle.None() -> settled.add(backlog.key());
         case Obstacle.FailedCall() -> {}
       }
     }
@@ -67,6 +72,7 @@ record Deployment(
         versions.byType(),
         events,
         states,
+        settled,
         checkpoint.coverage().isReplaying() ? null : checkpoint.waiting(),
         types.entrySet().stream()
             .map(each -> new SharedScope(each.getValue(), each.getKey()))
@@ -80,6 +86,7 @@ record Deployment(
     return byType;
   }
 
+  /** A settled process may have had a running call, so a new holder must resume it first. */
   Obstacle obstacle(String key) {
     Long holdsAfterUs = unreadableEvents.get(key);
     if (holdsAfterUs != null) {
@@ -110,6 +117,6 @@ record Deployment(
         scopes.stream()
             .map(each -> new SharedScope(each.types(), each.scope().widen(position)))
             .toList();
-    return new Deployment(versions, events, unreadableStates, null, widened, prefixes);
+    return new Deployment(versions, events, unreadableStates, List.of(), null, widened, prefixes);
   }
 }

@@ -10,6 +10,7 @@ import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -105,15 +106,18 @@ record FinishedSteps(long before, long deliveredBefore, Map<String, Failure> stu
     if (progress.details() != null) {
       delivered = progress.details().missed().values().stream().reduce(delivered, Math::min);
     }
+    Deployment deployment = progress.details() == null ? null : progress.details().deployment();
+    Set<String> settled = deployment == null ? Set.of() : Set.copyOf(deployment.settled());
     for (Stuck each : progress.stuck()) {
       String input =
           progress.details() == null ? null : progress.details().inputs().get(each.key());
       Failure earlier = stuck.get(each.key());
       long position = earlier != null ? earlier.position() : Math.max(before, each.position());
-      if (!each.key().startsWith(RoutingSession.STREAM_PREFIX) || input != null) {
-        all.put(each.key(), new Failure(position, input == null ? null : UUID.fromString(input)));
-      } else {
+      boolean isStream = each.key().startsWith(RoutingSession.STREAM_PREFIX) && input == null;
+      if (isStream) {
         delivered = Math.min(delivered, each.position());
+      } else if (!settled.contains(each.key())) {
+        all.put(each.key(), new Failure(position, input == null ? null : UUID.fromString(input)));
       }
     }
     return new FinishedSteps(

@@ -192,7 +192,7 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
       runner.await(
           core ->
               (core.pages() > pages + 1 && !core.isBusy())
-                  || core.pages() > pages + 2
+                  || (core.pages() > pages + 2 && !core.readsAhead())
                   || isBlocked(core),
           JOIN_TIMEOUT);
     }

@@ -10,10 +10,26 @@ import dev.trimaran.events.toolkit.worker.core.StoredBacklog;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Logs a worker's notices, and passes them on to its listeners. */
-record Reports(Adapter adapter, WorkerClock clock) {
+final class Reports {
+
+  /** An outage fails all parallel calls at about the same time, and one warning describes it. */
+  private static final long PARALLEL_WARNING_INTERVAL_MS = 5_000;
+
+  private final Adapter adapter;
+  private final WorkerClock clock;
+
+  // Notices are delivered one at a time, and only their delivery uses these fields.
+  private Set<Activity> loggedHung = Set.of();
+  private long nextWarningMs = Long.MIN_VALUE;
+
+  Reports(Adapter adapter, WorkerClock clock) {
+    this.adapter = adapter;
+    this.clock = clock;
+  }
 
   /** Code whose failure must not affect the worker. */
   interface Action {
@@ -35,15 +51,15 @@ record Reports(Adapter adapter, WorkerClock clock) {
 
   private void log(Notice notice) {
     switch (notice) {
-      case Notice.Failed(Throwable cause, int count) ->
-          log(count % 100 == 1 ? Level.WARNING : Level.DEBUG, "failed and will be retried", cause);
+      case Notice.Failed failed -> logFailure(failed);
       case Notice.Stopped(Throwable cause) -> log(Level.ERROR, "has stopped", cause);
       case Notice.KeyStuck stuck -> logStuck(stuck);
       case Notice.FromCall ignored -> {}
       case Notice.Hanging(var calls) -> {
-        List<HungCall> hung = describe(calls);
-        hung.forEach(call -> log(Level.WARNING, "hangs: " + call, null));
-        adapter.reportHanging(hung);
+        List<Activity> added = calls.stream().filter(call -> !loggedHung.contains(call)).toList();
+        loggedHung = Set.copyOf(calls);
+        describe(added).forEach(call -> log(Level.WARNING, "hangs: " + call, null));
+        adapter.reportHanging(describe(calls));
       }
       case Notice.PassingOver(var types) ->
           log(
@@ -61,6 +77,14 @@ record Reports(Adapter adapter, WorkerClock clock) {
       case Notice.Ended() -> log(Level.DEBUG, "is not active on this instance", null);
       case Notice.Progressed ignored -> {}
     }
+  }
+
+  private void logFailure(Notice.Failed failed) {
+    boolean warns = failed.count() % 100 == 1 && clock.nowMs() >= nextWarningMs;
+    if (warns && adapter.settings().concurrency() > 1) {
+      nextWarningMs = clock.nowMs() + PARALLEL_WARNING_INTERVAL_MS;
+    }
+    log(warns ? Level.WARNING : Level.DEBUG, "failed and will be retried", failed.cause());
   }
 
   private void logStuck(Notice.KeyStuck stuck) {

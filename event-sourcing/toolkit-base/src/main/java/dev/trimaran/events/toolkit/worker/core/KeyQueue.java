@@ -130,7 +130,9 @@ final class KeyQueue {
     for (Admitted event : inputs) {
       Backlog backlog = tenure.backlogs.of(event.item());
       if (backlog == null) {
-        tenure.backlogs.moveTo(openBacklog(event), event.from());
+        Backlog opened = openBacklog(event);
+        opened.obstacle = new Obstacle.None();
+        tenure.backlogs.moveTo(opened, event.from());
         tenure.timers.replace(key, List.of()); // The retrier's first call returns the deadlines.
       } else {
         tenure.backlogs.defer(backlog, event.item());

@@ -3,7 +3,10 @@ package dev.trimaran.events.toolkit.worker.core;
 /** The kind of failure that has caused a backlog. It determines how the backlog is retried. */
 public sealed interface Obstacle {
 
-  /** The application's code has failed, or the key is catching up after a retry. */
+  /** The key is catching up, and its last call has succeeded, so its commands are finished. */
+  record None() implements Obstacle {}
+
+  /** The application's code has failed, or the outcome of the key's last call is unknown. */
   record FailedCall() implements Obstacle {}
 
   /** A call could not read a step, or the events of a command. Another instance may be able to. */

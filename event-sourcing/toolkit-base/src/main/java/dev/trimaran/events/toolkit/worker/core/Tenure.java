@@ -30,6 +30,12 @@ final class Tenure {
   private final Lane loader;
   private final Retrier retrier;
   private final List<Cursor> cursors = new ArrayList<>();
+
+  /**
+   * The stored skips beyond the loaded checkpoint, whose inputs are delivered again after a crash.
+   */
+  private final List<WorkerInput.Retry> skipsAhead = new ArrayList<>();
+
   private Optional<LeaseAction.HandOver> handOver = Optional.empty();
   private boolean hasLease;
   private boolean wantsCall;
@@ -44,9 +50,30 @@ final class Tenure {
 
   /** Adds a lane. Draining, timeouts and renewals cover any number of lanes. */
   Lane newLane(BiConsumer<Task, Result> owner) {
-    var lane = new Lane(step, calls, owner);
+    var lane =
+        new Lane(
+            step,
+            calls,
+            (task, result) -> {
+              updateObstacle(task, result);
+              owner.accept(task, result);
+            });
     lanes.add(lane);
     return lane;
+  }
+
+  /** Even a result that the retrier discards shows whether the key has unfinished commands. */
+  private void updateObstacle(Task task, Result result) {
+    Backlogs.Backlog backlog =
+        task instanceof Task.Call call ? backlogs.get(call.item().key()) : null;
+    if (backlog == null || backlog.isUnrouted()) {
+      return;
+    }
+    if (result instanceof Result.Called) {
+      backlog.obstacle = new Obstacle.None();
+    } else if (backlog.obstacle instanceof Obstacle.None) {
+      backlog.obstacle = new Obstacle.FailedCall();
+    }
   }
 
   /** Records a change that the next checkpoint must save. */
@@ -197,6 +224,10 @@ final class Tenure {
     loaded.timers().stream().collect(Collectors.groupingBy(Item::key)).forEach(timers::replace);
     holds.restore(loaded.waiting());
     loaded.requests().forEach(backlogs::request);
+    long position = cursors.getFirst().coverage().position();
+    loaded.requests().stream()
+        .filter(request -> request.skip() && request.position() >= position)
+        .forEach(skipsAhead::add);
     if (step.settings.mode() == Settings.Mode.SERIAL
         && cursors.getFirst().coverage().isReplaying()) {
       requireSave(); // The replay may include waiting events; see CallCursor.rewind.
@@ -225,8 +256,21 @@ final class Tenure {
         holds.hold(call.item(), Math.max(last, passed), threw);
       } else {
         timers.replace(key, List.of());
-        backlogs.failed(backlogs.open(key, from, last), call.attempt(), threw);
+        Backlogs.Backlog backlog = backlogs.open(key, from, last);
+        backlogs.failed(backlog, call.attempt(), threw);
+        repeatSkip(backlog);
       }
+    }
+  }
+
+  private void repeatSkip(Backlogs.Backlog backlog) {
+    boolean wasSkipped =
+        skipsAhead.removeIf(skip ->
+            skip.key().equals(backlog.key)
+                && skip.input().equals(backlog.input)
+                && (skip.position() == backlog.from || !skip.input().isEmpty()));
+    if (wasSkipped) {
+      backlogs.request(new WorkerInput.Retry(backlog.key, backlog.from, backlog.input, true));
     }
   }
 

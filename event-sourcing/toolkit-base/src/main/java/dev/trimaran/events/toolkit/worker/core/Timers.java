@@ -15,6 +15,8 @@ final class Timers {
       Comparator.comparingLong(Item::timeUs).thenComparing(Item::key).thenComparing(Item::type);
 
   private final TreeSet<Item> ordered = new TreeSet<>(ORDER);
+  private final TreeSet<Item> byPosition =
+      new TreeSet<>(Comparator.comparingLong(Item::position).thenComparing(ORDER));
   private final Map<String, List<Item>> byKey = new HashMap<>();
   private final DueCount dueCount = new DueCount();
 
@@ -22,9 +24,11 @@ final class Timers {
     List<Item> old = pending.isEmpty() ? byKey.remove(key) : byKey.put(key, pending);
     if (old != null) {
       old.forEach(ordered::remove);
+      old.forEach(byPosition::remove);
       old.forEach(dueCount::remove);
     }
     ordered.addAll(pending);
+    byPosition.addAll(pending);
     pending.forEach(dueCount::add);
   }
 
@@ -69,6 +73,6 @@ final class Timers {
    * lower.
    */
   long oldestPosition(long max) {
-    return ordered.stream().mapToLong(Item::position).reduce(max, Math::min);
+    return byPosition.isEmpty() ? max : Math.min(max, byPosition.getFirst().position());
   }
 }

@@ -465,6 +465,11 @@ public final class WorkerCore {
     return step.advances;
   }
 
+  /** Returns whether the worker may read a page before it has finished the previous page. */
+  public boolean readsAhead() {
+    return step.concurrency > 1;
+  }
+
   /** Returns how many pages of new events have been read, including empty pages. */
   public long pages() {
     return step.pages;

@@ -10,6 +10,8 @@
  *       +--- Cursor             reads new events, and delivers them as a
  *       |      CallCursor           one call for each input, or a
  *       |      TransactionCursor    one transaction for each batch of a partition
+ *       +--- Window             the running and queued inputs of a CallCursor, by key
+ *       +--- OpenCalls          limits the calls, and keeps their steps unsettled
  *       +--- Retrier            delivers the Backlogs of the keys that have failed
  *       +--- Timers             pending deadlines
  *       +--- Holds              keeps deadlines behind unreadable events
@@ -17,8 +19,8 @@
  *
  * <p>A <em>key</em> is the unit of order and of failure: a stream, or a process. A key whose input
  * has failed is <em>stuck</em>, and its waiting inputs are its <em>backlog</em>. The lease, each
- * cursor and the retrier have a {@code Lane}, which runs one task at a time. A slow call therefore
- * never delays a renewal.
+ * cursor and each running key have a {@code Lane}, which runs one task at a time. A slow call
+ * therefore never delays a renewal.
  *
  * <p><b>Invariant:</b> every followed event before a checkpoint's position has been handled or
  * skipped, is in its key's backlog, is waiting behind a held deadline, or has a type that the

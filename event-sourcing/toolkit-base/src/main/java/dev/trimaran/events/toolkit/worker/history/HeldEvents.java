@@ -119,8 +119,11 @@ public final class HeldEvents {
     return check;
   }
 
-  private synchronized int window(int partitions) {
-    return (int) Math.min(Math.max(2 * used, MIN_WINDOW) * partitions, request.maxEvents());
+  /** Parallel calls find their checks expired together, and only the first reads a large window. */
+  private synchronized int takeWindow(int partitions) {
+    long events = Math.max(2 * used, MIN_WINDOW) * partitions;
+    used = 0;
+    return (int) Math.min(events, request.maxEvents());
   }
 
   private Check check(long position, int partitions) {
@@ -129,7 +132,7 @@ public final class HeldEvents {
       return recent;
     }
     // A query also finds the events of a deleted or truncated stream.
-    Page page = log.read(request.upToDate().from(position).atMost(window(partitions)));
+    Page page = log.read(request.upToDate().from(position).atMost(takeWindow(partitions)));
     // With the time before the read, a slow log would need one read for each event.
     long nowMs = clockMs.getAsLong();
     add(page.events(), nowMs);
