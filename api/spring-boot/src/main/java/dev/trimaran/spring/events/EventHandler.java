@@ -46,4 +46,11 @@ public @interface EventHandler {
    * HandlerBuilder#callTimeout}.
    */
   String callTimeout() default "";
+
+  /**
+   * How many streams are handled at once, such as {@code 16} or a <code>${...}</code> placeholder.
+   * The default is 1. All methods of a handler must have the same value. See {@link
+   * HandlerBuilder#concurrency}.
+   */
+  String concurrency() default "";
 }

@@ -25,6 +25,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.source.MutuallyExclusiveConfigurationPropertiesException;
@@ -164,6 +165,12 @@ class EventStoreAutoConfiguration {
       }
       return store;
     });
+  }
+
+  @Bean
+  @ConditionalOnProperty(name = "trimaran.events.protect-pools", matchIfMissing = true)
+  static SharedPools trimaranSharedPools(ConfigurableListableBeanFactory beans) {
+    return new SharedPools(beans);
   }
 
   @Bean

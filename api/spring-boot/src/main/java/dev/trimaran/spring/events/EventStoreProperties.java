@@ -35,6 +35,8 @@ import org.springframework.util.Assert;
  *     Overrides endpoints, directory and postgresql. Intended for tests. A transaction's rollback
  *     does not remove these events.
  * @param autoStart Whether to start projections, process managers and event handlers automatically.
+ * @param protectPools Whether to proxy connection pool beans, so that workers with a concurrency
+ *     above 1 together borrow at most half of each pool.
  * @param postgresql The event log in PostgreSQL.
  */
 @ConfigurationProperties(prefix = "trimaran.events", ignoreUnknownFields = false)
@@ -53,6 +55,7 @@ record EventStoreProperties(
     @DefaultValue("10s") Duration timeout,
     @DefaultValue("false") boolean inMemory,
     @DefaultValue("true") boolean autoStart,
+    @DefaultValue("true") boolean protectPools,
     @DefaultValue Postgresql postgresql) {
 
   /**

@@ -4,6 +4,7 @@ import dev.trimaran.base.Checks;
 import dev.trimaran.events.toolkit.EventStore;
 import dev.trimaran.events.toolkit.process.HandlerBuilder;
 import dev.trimaran.events.toolkit.process.HandlerCall;
+import dev.trimaran.events.toolkit.process.ProcessDefinition;
 import dev.trimaran.events.toolkit.serialization.SerializationException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Function;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -49,7 +51,7 @@ record HandlerMethod(String beanName, Class<?> type, Method method, EventHandler
       ConfigurableListableBeanFactory beans, CountDownLatch started) {
     Map<String, HandlerBuilder> handlers = new TreeMap<>();
     Map<String, HandlerMethod> firstMethods = new TreeMap<>();
-    for (HandlerMethod each : find(beans)) {
+    for (HandlerMethod each : find(beans, true)) {
       try {
         EventStore store = beans.getBeanProvider(EventStore.class).getIfUnique();
         if (store == null) {
@@ -59,16 +61,9 @@ record HandlerMethod(String beanName, Class<?> type, Method method, EventHandler
         String name =
             Objects.requireNonNullElse(beans.resolveEmbeddedValue(each.annotation.value()), "");
         HandlerMethod first = firstMethods.computeIfAbsent(name, key -> each);
-        Checks.argument(
-            first.annotation.fromNow() == each.annotation.fromNow(),
-            "fromNow differs from "
-                + first
-                + ", which has the same handler name; use the same value");
-        Checks.argument(
-            first.annotation.callTimeout().equals(each.annotation.callTimeout()),
-            "callTimeout differs from "
-                + first
-                + ", which has the same handler name; use the same value");
+        each.checkSame(first, "fromNow", EventHandler::fromNow);
+        each.checkSame(first, "callTimeout", EventHandler::callTimeout);
+        each.checkSame(first, "concurrency", EventHandler::concurrency);
         each.validate(beans);
         Checks.argument(
             !store.events().typesOf(each.eventClass()).isEmpty(),
@@ -77,6 +72,16 @@ record HandlerMethod(String beanName, Class<?> type, Method method, EventHandler
         String timeout = beans.resolveEmbeddedValue(each.annotation.callTimeout());
         if (timeout != null && !timeout.isEmpty()) {
           handler.callTimeout(DurationStyle.detectAndParse(timeout));
+        }
+        String concurrency = beans.resolveEmbeddedValue(each.annotation.concurrency());
+        if (concurrency != null && !concurrency.isEmpty()) {
+          Checks.argument(
+              concurrency.strip().matches("-?\\d{1,9}"),
+              "concurrency must be a number from 1 to "
+                  + ProcessDefinition.MAX_CONCURRENCY
+                  + ", but is "
+                  + concurrency);
+          handler.concurrency(Integer.parseInt(concurrency.strip()));
         }
         each.addTo(handler, beans.getBean(each.beanName), started);
       } catch (IllegalArgumentException | IllegalStateException | SerializationException e) {
@@ -87,16 +92,35 @@ record HandlerMethod(String beanName, Class<?> type, Method method, EventHandler
     return List.copyOf(handlers.values());
   }
 
+  /** Creates no bean, so that a post-processor can call this method. */
+  static boolean anySetsConcurrency(ConfigurableListableBeanFactory beans) {
+    return find(beans, false).stream().anyMatch(each -> !each.annotation.concurrency().isEmpty());
+  }
+
+  private void checkSame(
+      HandlerMethod first, String attribute, Function<EventHandler, Object> value) {
+    Checks.argument(
+        value.apply(first.annotation).equals(value.apply(annotation)),
+        attribute
+            + " differs from "
+            + first
+            + ", which has the same handler name; use the same value");
+  }
+
   /**
    * Inspects types instead of instances, so that lazy beans are found without creating them all.
    */
-  private static List<HandlerMethod> find(ConfigurableListableBeanFactory beans) {
+  private static List<HandlerMethod> find(
+      ConfigurableListableBeanFactory beans, boolean createsFactories) {
     List<HandlerMethod> found = new ArrayList<>();
     MethodIntrospector.MetadataLookup<EventHandler> lookup =
         method -> AnnotatedElementUtils.findMergedAnnotation(method, EventHandler.class);
-    for (String name : beans.getBeanNamesForType(Object.class)) {
+    for (String name : beans.getBeanNamesForType(Object.class, true, createsFactories)) {
       try {
-        Class<?> type = AutoProxyUtils.determineTargetClass(beans, name);
+        Class<?> type =
+            createsFactories
+                ? AutoProxyUtils.determineTargetClass(beans, name)
+                : beans.getType(name, false);
         if (type != null
             && !type.getName().startsWith("org.springframework.")
             && AnnotationUtils.isCandidateClass(type, EventHandler.class)) {

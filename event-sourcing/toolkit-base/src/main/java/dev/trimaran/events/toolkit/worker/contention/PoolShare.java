@@ -84,15 +84,15 @@ public final class PoolShare {
    * Waits until the current thread may borrow a connection. A call that already has a connection
    * does not wait, because all permits may belong to such calls.
    *
-   * @return {@link Permit#NONE} outside a parallel call
+   * @return {@link Permit#NONE} if the connection does not count toward the share
    */
   public Permit acquire() {
     ParallelCall call = ParallelCall.current();
-    if (call == null) {
+    if (call == null || call.hasConnection()) {
       return Permit.NONE;
     }
     usedNanos = System.nanoTime();
-    return call.addConnection(call.hasConnection() ? Permit.NONE : call.enter(gate));
+    return call.addConnection(call.enter(gate));
   }
 
   /** Lets the current thread borrow from any pool without waiting for a share. */
