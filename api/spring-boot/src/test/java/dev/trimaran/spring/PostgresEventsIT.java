@@ -3,6 +3,7 @@ package dev.trimaran.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.trimaran.events.toolkit.EventStore;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
@@ -19,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.BiConsumer;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
@@ -130,6 +132,93 @@ class PostgresEventsIT {
         throw new IllegalStateException("the first attempt fails");
       }
     }
+  }
+
+  static class ParallelOwners {
+    static final int CALLS = 16;
+
+    private final HikariDataSource pool;
+    private final TransactionalEvents events;
+    private final CountDownLatch together = new CountDownLatch(CALLS);
+
+    ParallelOwners(HikariDataSource pool, TransactionalEvents events) {
+      this.pool = pool;
+      this.events = events;
+    }
+
+    @Transactional
+    @EventHandler(value = "transactions", concurrency = "${calls}")
+    void inTransaction(Opened opened, HandlerCall call) {
+      insert(call);
+      assertThat(events.store().read(call.stream())).containsExactly(opened);
+    }
+
+    @EventHandler(value = "statements", concurrency = "${calls}")
+    void withoutTransaction(Opened opened, HandlerCall call) throws InterruptedException {
+      together.countDown();
+      together.await();
+      insert(call);
+    }
+
+    private void insert(HandlerCall call) {
+      new JdbcTemplate(pool)
+          .update(
+              "INSERT INTO calls SELECT ?, ? FROM pg_sleep(0.01)",
+              statement -> {
+                statement.setInt(1, call.attempt());
+                statement.setInt(2, pool.getHikariPoolMXBean().getThreadsAwaitingConnection());
+              });
+    }
+  }
+
+  @Test
+  void parallelHandlersWaitOutsideThePool() throws Exception {
+    application(server.newDatabase())
+        .withBean(ParallelOwners.class)
+        .withPropertyValues(
+            "calls=" + ParallelOwners.CALLS, "spring.datasource.hikari.maximum-pool-size=2")
+        .run(context -> {
+          var database = new JdbcTemplate(context.getBean(DataSource.class));
+          database.execute("CREATE TABLE calls (attempt INT, waiting INT)");
+          for (int i = 0; i < ParallelOwners.CALLS; i++) {
+            open(context.getBean(EventStore.class), "owner-" + i);
+          }
+          Await.until(
+              "all calls",
+              () -> database.queryForList("TABLE calls").size() >= 2 * ParallelOwners.CALLS);
+          // This thread can be waiting while the pool opens its second connection.
+          assertThat(database.queryForList("SELECT * FROM calls WHERE attempt > 1 OR waiting > 1"))
+              .isEmpty();
+        });
+  }
+
+  @Test
+  void aPoolHasAProxyOnlyIfCallsMayBeParallel() {
+    var runner = application(server.url()).withPropertyValues("trimaran.events.in-memory=true");
+    for (var plain :
+        List.of(
+            runner.withBean(Owners.class),
+            runner
+                .withBean(ParallelOwners.class)
+                .withPropertyValues("calls=2", "trimaran.events.protect-pools=false"))) {
+      plain.run(context ->
+          assertThat(context)
+              .getBean(DataSource.class)
+              .isExactlyInstanceOf(HikariDataSource.class));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0", "1025", "many"})
+  void rejectsAnInvalidConcurrency(String calls) {
+    application(server.url())
+        .withBean(ParallelOwners.class)
+        .withPropertyValues("trimaran.events.in-memory=true", "calls=" + calls)
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .cause()
+                .hasMessageContainingAll("inTransaction", "concurrency", "1024, but is " + calls));
   }
 
   record Service(EventStore store) {}

@@ -25,12 +25,15 @@ import java.util.List;
 import javax.sql.DataSource;
 
 /**
- * A library that fines late returns. It uses only the API of release 0.4.0, and also runs on its
- * jars.
+ * A library that fines late returns. Except for the concurrency, it uses only the API of release
+ * 0.4.0, and also runs on its jars.
  */
 final class Lending {
   static final Duration PERIOD = Duration.ofSeconds(2);
   private static final Duration LEASE = Duration.ofSeconds(2);
+
+  /** More than the connections of a pool. */
+  private static final int CONCURRENCY = 16;
 
   sealed interface Event {
     String loan();
@@ -91,14 +94,21 @@ final class Lending {
                         "INSERT INTO {loans} (loan, event) VALUES (?, ?)",
                         event.loan(),
                         event.toString()));
-    store
-        .handler("mail")
-        .lease(LEASE)
-        .on(Event.class, (event, call) -> mail(database, event, call))
-        .start();
+    boolean isEarlierRelease = isToolkitFrom(args[2]);
+    var fines = fines(isEarlierRelease);
+    var mail =
+        store
+            .handler("mail")
+            .lease(LEASE)
+            .on(Event.class, (event, call) -> mail(database, event, call));
+    if (!isEarlierRelease) {
+      mail.concurrency(CONCURRENCY);
+      fines = fines.concurrency(CONCURRENCY);
+    }
+    mail.start();
     try (store;
         var unusedLoans = projector.async(loans, 2);
-        var unusedFines = store.worker(fines(isToolkitFrom(args[2]))).start()) {
+        var unusedFines = store.worker(fines).start()) {
       System.out.println("started");
       System.in.readAllBytes();
     }

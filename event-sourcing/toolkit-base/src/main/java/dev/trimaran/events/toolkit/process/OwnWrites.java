@@ -5,6 +5,7 @@ import dev.trimaran.events.toolkit.log.EventQuery;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -72,17 +73,15 @@ final class OwnWrites {
    * @param confirmedBefore the position after the cached step that the read has found, or 0
    */
   boolean isLost(String process, long confirmedBefore) {
-    NavigableSet<Write> own = byProcess.get(process);
-    if (own == null) {
-      return confirmedBefore == 0 && !areStored(List.of(lease));
-    }
     // The newest write proves nothing about the others: a command can be stored after its step was
     // lost.
-    return !areStored(
-        own.descendingSet().stream()
+    List<Write> unconfirmed =
+        byProcess.getOrDefault(process, Collections.emptyNavigableSet()).descendingSet().stream()
             .takeWhile(write -> write.position() >= confirmedBefore)
             .toList()
-            .reversed());
+            .reversed();
+    // A concurrent checkpoint can empty the set, but replaces the lease first.
+    return !areStored(unconfirmed.isEmpty() && confirmedBefore == 0 ? List.of(lease) : unconfirmed);
   }
 
   /** Returns whether another instance has written an event since this one last wrote the lease. */

@@ -34,6 +34,12 @@ final class ProcessAdapter<S, E> extends LogAdapter {
   /** An interrupted call is repeated without any effect, so a stop need not wait long. */
   private static final long CLOSE_TIMEOUT_MS = 2_000;
 
+  /**
+   * Parallel calls may be in a queue for one stream or connection, and then finish one after
+   * another.
+   */
+  private static final long PARALLEL_CLOSE_TIMEOUT_MS = 10_000;
+
   /** The definition and dependencies of a process manager. */
   record Setup<S, E>(
       ProcessDefinition<S, E> definition,
@@ -56,7 +62,7 @@ final class ProcessAdapter<S, E> extends LogAdapter {
           Versions.of(types, events::version),
           definition.lease().toMillis(),
           definition.callTimeout().toMillis(),
-          CLOSE_TIMEOUT_MS,
+          definition.concurrency() == 1 ? CLOSE_TIMEOUT_MS : PARALLEL_CLOSE_TIMEOUT_MS,
           attempts -> Settings.NEVER,
           definition.concurrency());
     }

@@ -1,0 +1,101 @@
+package dev.trimaran.events.toolkit.worker.contention;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.trimaran.testsupport.Await;
+import java.net.ConnectException;
+import java.sql.SQLTransientConnectionException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Test;
+
+class ContentionTest {
+  private static final ParallelCall.Timer UNTIMED =
+      new ParallelCall.Timer() {
+        @Override
+        public void beginWait() {}
+
+        @Override
+        public void endWait() {}
+      };
+
+  @Test
+  void aGateAdmitsInOrderAndOmitsAnInterruptedThread() throws InterruptedException {
+    var gate = new Gate(1, Duration.ofDays(1));
+    List<Thread> waiting = new ArrayList<>();
+    List<Thread> admitted = new CopyOnWriteArrayList<>();
+    try (Permit unused = gate.enter()) {
+      for (int i = 0; i < 3; i++) {
+        Thread thread =
+            Thread.ofPlatform()
+                .start(() -> {
+                  try (Permit permit = gate.enter()) {
+                    if (!permit.equals(Permit.NONE)) {
+                      admitted.add(Thread.currentThread());
+                    }
+                  }
+                });
+        Await.until("the thread waits", () -> LockSupport.getBlocker(thread) instanceof Condition);
+        waiting.add(thread);
+      }
+      waiting.getFirst().interrupt();
+      waiting.removeFirst().join();
+      assertThat(admitted).isEmpty();
+    }
+    Await.until("the others are admitted", () -> admitted.equals(waiting));
+  }
+
+  @Test
+  void aPermitThatIsNeverClosedExpires() {
+    var gate = new Gate(1, Duration.ofMillis(1));
+    gate.enter();
+    assertThat(gate.enter()).isNotEqualTo(Permit.NONE);
+  }
+
+  @Test
+  void onlyTheFirstConnectionOfAParallelCallNeedsAPermit() throws Exception {
+    try (var pool = new HikariDataSource()) {
+      pool.setMaximumPoolSize(3);
+      PoolShare share = PoolShare.ofLogs(pool);
+      assertThat(share).isSameAs(PoolShare.ofLogs(pool));
+      assertThat(share.spare()).isEqualTo(2);
+      assertThat(share.acquire()).isEqualTo(Permit.NONE);
+      ParallelCall.run(
+          UNTIMED,
+          () -> {
+            try (Permit unused = share.acquire()) {
+              assertThat(share.acquire()).isEqualTo(Permit.NONE);
+            }
+            return assertThat(share.acquire()).isNotEqualTo(Permit.NONE);
+          });
+    }
+  }
+
+  @Test
+  void onlyAnExhaustedPoolLowersTheLimitWhichThenRecovers() throws Exception {
+    List<Integer> limits = new ArrayList<>();
+    var nowMs = new AtomicLong();
+    var throttle = new CallThrottle(8, nowMs::get, limits::add);
+    var timeout = new IllegalStateException(new SQLTransientConnectionException("timeout"));
+
+    fail(throttle, new SQLTransientConnectionException("outage", new ConnectException()));
+    assertThat(limits).isEmpty();
+    fail(throttle, timeout);
+    fail(throttle, timeout);
+    assertThat(limits).containsExactly(4, 2, 1);
+    nowMs.set(CallThrottle.RECOVERY.toMillis());
+    fail(throttle, timeout);
+    assertThat(limits).containsExactly(4, 2, 1, 1);
+  }
+
+  private static void fail(CallThrottle throttle, Exception failure) throws Exception {
+    Exception result = ParallelCall.run(UNTIMED, () -> throttle.run(() -> failure, each -> each));
+    assertThat(result).isSameAs(failure);
+  }
+}
