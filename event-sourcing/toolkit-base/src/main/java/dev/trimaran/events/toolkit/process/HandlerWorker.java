@@ -22,9 +22,9 @@ import java.util.function.Supplier;
  * the one that holds a lease is active, and the others are on standby.
  *
  * <p>Each event is delivered at least once, and in order within its stream. New events are
- * delivered one at a time. If a call fails, its stream is <em>stuck</em>: the stream waits and
- * retried on a second thread, while the other streams continue. Calls for two different streams can
- * therefore overlap.
+ * delivered one at a time, unless {@link HandlerBuilder#concurrency} is set. If a call fails, its
+ * stream is <em>stuck</em>: the stream waits and is retried on another thread, while the other
+ * streams continue. Calls for two different streams can therefore overlap.
  */
 public final class HandlerWorker implements AutoCloseable {
   private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(30);

@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs fewer of a handler's calls at once when they time out in a connection pool. The
- * application's code may borrow from a pool that no {@link PoolShare} covers, and the timeout is
- * then the only signal. This class is thread-safe.
+ * Runs fewer of a handler's calls at once when they time out in a HikariCP pool. The application's
+ * code may borrow from a pool that no {@link PoolShare} covers, and the timeout is then the only
+ * signal. This class is thread-safe.
  */
 public final class CallThrottle {
   /**
@@ -66,12 +66,21 @@ public final class CallThrottle {
     }
   }
 
-  /** If the database is unreachable, HikariCP's exception has that failure as its cause. */
   private static boolean isPoolTimeout(@Nullable Throwable failure) {
     return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
         .limit(MAX_CAUSES)
-        .anyMatch(
-            each -> each instanceof SQLTransientConnectionException && each.getCause() == null);
+        .anyMatch(CallThrottle::isExhaustion);
+  }
+
+  /**
+   * Drivers use the same class for other errors. In an outage, HikariCP's exception has a cause.
+   */
+  private static boolean isExhaustion(Throwable thrown) {
+    return thrown instanceof SQLTransientConnectionException
+        && thrown.getCause() == null
+        && Stream.of(thrown.getStackTrace())
+            .limit(1)
+            .anyMatch(frame -> frame.getClassName().startsWith("com.zaxxer.hikari."));
   }
 
   private synchronized int currentLimit() {

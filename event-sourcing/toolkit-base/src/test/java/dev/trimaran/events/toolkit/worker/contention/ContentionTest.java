@@ -1,10 +1,11 @@
 package dev.trimaran.events.toolkit.worker.contention;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.trimaran.testsupport.Await;
-import java.net.ConnectException;
+import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ContentionTest {
@@ -78,13 +80,14 @@ class ContentionTest {
   }
 
   @Test
+  @Tag("slow")
   void onlyAnExhaustedPoolLowersTheLimitWhichThenRecovers() throws Exception {
     List<Integer> limits = new ArrayList<>();
     var nowMs = new AtomicLong();
     var throttle = new CallThrottle(8, nowMs::get, limits::add);
-    var timeout = new IllegalStateException(new SQLTransientConnectionException("timeout"));
+    var timeout = new IllegalStateException(poolTimeout());
 
-    fail(throttle, new SQLTransientConnectionException("outage", new ConnectException()));
+    fail(throttle, new SQLTransientConnectionException("an error of a driver"));
     assertThat(limits).isEmpty();
     fail(throttle, timeout);
     fail(throttle, timeout);
@@ -92,6 +95,17 @@ class ContentionTest {
     nowMs.set(CallThrottle.RECOVERY.toMillis());
     fail(throttle, timeout);
     assertThat(limits).containsExactly(4, 2, 1, 1);
+  }
+
+  private static Throwable poolTimeout() throws SQLException {
+    try (var pool = new HikariDataSource()) {
+      pool.setJdbcUrl("jdbc:h2:mem:");
+      pool.setMaximumPoolSize(1);
+      pool.setConnectionTimeout(250);
+      try (var unused = pool.getConnection()) {
+        return catchThrowable(pool::getConnection);
+      }
+    }
   }
 
   private static void fail(CallThrottle throttle, Exception failure) throws Exception {
