@@ -92,7 +92,11 @@ public final class EventStore implements AutoCloseable {
         RetryPolicy.DEFAULT,
         Snapshots.NONE,
         new Extensions(
-            List.of(), List.of(), events, new HandlerGroup(log, events), new TagAudit(events)));
+            List.of(),
+            List.of(),
+            events,
+            new HandlerGroup(log, events),
+            new TagAudit(log, events, System::nanoTime)));
   }
 
   /** Returns a store that uses the same log and retries conflicts according to the given policy. */
@@ -206,9 +210,17 @@ public final class EventStore implements AutoCloseable {
    * are appended only if no other matching event has been written since the matching events were
    * read.
    *
-   * <p>The decision also sees events that were written before their tag was declared. Such events
-   * are detected at once if one of them is among the first 10,000 tagged events, or the first 100
-   * of its type. Each further decision examines 1,000 more events.
+   * <p>The decision also sees events that were written before their tag was declared. To find them,
+   * the store audits each tagged event once, and stores the result in the log. The audit starts
+   * over when the tagged types or the {@linkplain EventSerializer#tagVersion tag version} change.
+   * Decisions wait for that pass, but only for ten seconds if the version is 1 and no tag has been
+   * found missing. Any other change of the tagging is detected by a sample at the first decision,
+   * or later by a review of 100 old events per second. While no tag is missing, new events may be
+   * audited a second late.
+   *
+   * <p>Without permission to store the result, the first decision after each start examines 10,000
+   * tagged events and the first 100 of each type. Each further decision examines 1,000 more events,
+   * or all events once a tag is missing.
    *
    * @throws dev.trimaran.events.toolkit.decider.ConflictException if every attempt conflicted with
    *     a concurrent write
@@ -445,12 +457,14 @@ public final class EventStore implements AutoCloseable {
 
   /**
    * Closes the event handlers of this store and of all stores that share its log through the same
-   * call of {@link #over}. The log stays open, but no further handlers can be started.
+   * call of {@link #over}. The log stays open, but no further handlers can be started. The audit of
+   * tags stops its work in the background.
    */
   public void closeHandlers() {
     HandlerGroup handlers = extensions.handlers();
     if (handlers != null) {
       handlers.close();
+      extensions.tags().close();
     }
   }
 

@@ -1,171 +1,322 @@
 package dev.trimaran.events.toolkit;
 
-import dev.trimaran.events.toolkit.context.EventContext;
 import dev.trimaran.events.toolkit.log.EventLog;
+import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.log.EventQuery;
 import dev.trimaran.events.toolkit.log.Page;
-import dev.trimaran.events.toolkit.log.ProposedEvent;
-import dev.trimaran.events.toolkit.log.Read;
-import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
-import dev.trimaran.events.toolkit.serialization.Shredded;
 import dev.trimaran.events.toolkit.worker.history.History;
 import dev.trimaran.events.toolkit.worker.history.HistoryReader;
 import dev.trimaran.events.toolkit.worker.history.LostHistoryException;
 import java.lang.System.Logger.Level;
-import java.util.BitSet;
-import java.util.LinkedHashSet;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds tags that stored events lack, because the application began to declare them later. A query
- * for such a tag must read all events of the affected types.
+ * Finds late tags: tags that stored events lack, because the application began to declare them
+ * later. The audit compares each event's stored tags with its current tags once, and stores the
+ * result in the log. See "The audit of tags" in docs/internals/toolkit.md.
  *
- * <p>The audit compares the stored tags with the current tags. Its first use covers the oldest
- * events of each type and {@link #FIRST_PAGES} pages of the log, and each later use one more page.
- * Once a tag is found to be missing, each use covers the whole log. Threads may repeat each other's
- * work, because a lock could deadlock with a connection pool.
+ * <p>A decision audits through its own log, which can be the view of a transaction. Only the log
+ * that the store was created over is written to, and never by the thread of such a decision.
  */
 final class TagAudit {
   private static final System.Logger LOG = System.getLogger(EventStore.class.getName());
-  private static final int PAGE_EVENTS = 1_000;
   private static final int FIRST_PAGES = 10;
   private static final int OLDEST_EVENTS = 100;
+private static final int MAX_RESTARTS = 20;
 
-  /** How often new events are compared after a page of events has matched. */
-  private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+  /** Threads read up to this many new positions at the same time, instead of waiting for a turn. */
+  private static final int MAX_UNSHARED_POSITIONS = 100;
 
-  /** The set of missing tags takes at most 2 MiB. A collision only makes a query read more. */
-  private static final int HASH_MASK = (1 << 24) - 1;
+  /** How often new events are compared in a large log without late tags. */
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-  private record Audited(History history, long events, boolean isComplete, long nanos) {}
+  /** How long decisions wait for a pass if nothing suggests that the tagging has changed. */
+  private static final Duration MAX_WAIT = Duration.ofSeconds(10);
 
-  private final EventSerializer events;
-  private final Set<String> staleTypes = new ConcurrentSkipListSet<>();
-  private final BitSet missing = new BitSet();
-  private volatile @Nullable Audited audited;
+  private static final Duration REVIEW_PAUSE = Duration.ofSeconds(10);
+  private static final Duration TURN_TIMEOUT = Duration.ofSeconds(5);
 
-  TagAudit(EventSerializer events) {
-    this.events = events;
+  /** A transaction has a connection, so it is the first to take over from a stalled thread. */
+  private static final Duration TRANSACTION_TURN_TIMEOUT = Duration.ofSeconds(1);
+
+  private final EventLog home;
+  private final Tagging tagging;
+  private final LongSupplier nanos;
+  private final AuditWriter writer;
+  private final AuditTurn turn = new AuditTurn();
+  private final AuditTask finishing = new AuditTask(Duration.ZERO, TagAudit::finishPage);
+  private final AuditTask reviewing = new AuditTask(REVIEW_PAUSE, TagAudit::reviewPage);
+  private final AtomicReference<@Nullable AuditFindings> current = new AtomicReference<>();
+  private final AtomicBoolean hasReportedLateTag = new AtomicBoolean();
+
+  /** The cursor is saved only after a decision, so the log of an idle application does not grow. */
+  private final AtomicBoolean hasDecided = new AtomicBoolean();
+
+  /** When a decision last began to audit new events, other than by joining an unfinished pass. */
+  private volatile long begunNanos;
+
+  /** When a decision last finished auditing. */
+  private volatile long auditedNanos;
+
+  /** The outcome of auditing one page. */
+  private record Step(long from, boolean isAtEnd) {}
+
+  TagAudit(EventLog home, EventSerializer events, LongSupplier nanos) {
+    this.home = home;
+    this.nanos = nanos;
+    tagging = new Tagging(events, events.taggedTypes());
+    writer = new AuditWriter(home, tagging, nanos);
   }
 
-  /** Returns a log on which a query also finds the events that lack its tags. */
+  /**
+   * Returns a log for one decision, on which the query also finds the events that lack its tags.
+   */
   EventLog complete(EventLog log, EventQuery query) {
-    if (events.taggedTypes().isEmpty()
+    if (tagging.types().isEmpty()
         || query.items().stream().allMatch(item -> item.tags().isEmpty())) {
       return log;
     }
+    return new RetaggedLog(log, query, tagging, this);
+  }
+
+  /** Audits the log up to a position. While no late tag is known, the audit may stop earlier. */
+  AuditFindings upTo(EventLog log, long last) {
+    hasDecided.set(true);
+    AuditFindings findings = current.get();
+    if (findings != null && isRecent(findings, last)) {
+      return findings;
+    }
+    if (findings == null || findings.isComplete()) {
+      begunNanos = nanos.getAsLong();
+    }
     try {
-      audit(log, audited);
-    } catch (LostHistoryException e) {
-      audit(log, null); // It was another log, or a transaction that has been rolled back.
+      findings = catchUp(log, last);
+      auditedNanos = nanos.getAsLong();
+    } finally {
+      turn.release();
     }
-    List<String> types =
-        staleTypes.stream()
-            .filter(type -> query.items().stream().anyMatch(item -> lacksTag(type, item)))
-            .toList();
-    return types.isEmpty() ? log : new RetaggedLog(log, query, types, this::retag);
-  }
-
-  private void audit(EventLog log, @Nullable Audited before) {
-    if (before != null
-        && before.isComplete
-        && before.events >= PAGE_EVENTS
-        && staleTypes.isEmpty()
-        && System.nanoTime() - before.nanos < INTERVAL_NANOS) {
-      return;
+    if (isUnfinished(findings)) {
+      finishing.start(this);
     }
-    History history = before == null ? History.reaching(0) : before.history;
-    var reader = new HistoryReader(log, read(events.taggedTypes(), PAGE_EVENTS), history);
-    long count = before == null ? 0 : before.events;
-    int pages = before == null ? FIRST_PAGES : 1;
-    Page page;
-    do {
-      page = reader.read(history.end());
-      page.events().forEach(this::compare);
-      history = Objects.requireNonNull(reader.history());
-      count += page.events().size();
-      if (--pages == 0 && before == null && !page.end()) {
-        events
-            .taggedTypes()
-            .forEach(type ->
-                log.read(read(List.of(type), OLDEST_EVENTS)).events().forEach(this::compare));
-      }
-    } while (!page.end() && (pages > 0 || !staleTypes.isEmpty()));
-    audited = new Audited(history, count, page.end(), System.nanoTime());
+    if (findings.needsReview()) {
+      reviewing.start(this);
+    }
+    return findings;
   }
 
-  private static Read read(List<String> types, int maxEvents) {
-    return Read.matching(new EventQuery(List.of(new EventQuery.Item(types, List.of()))))
-        .upToDate()
-        .atMost(maxEvents);
+  private boolean isRecent(AuditFindings findings, long last) {
+    long unread = last + 1 - findings.end();
+    return findings.isComplete()
+        && findings.isLarge()
+        && findings.witnesses().isEmpty()
+        && unread >= 0
+        && unread < AuditFindings.PAGE_EVENTS
+        && isWithin(INTERVAL, auditedNanos);
   }
 
-  private void compare(RecordedEvent event) {
-    for (String tag : retag(event).event().tags()) {
-      if (!event.event().tags().contains(tag)) {
-        synchronized (missing) {
-          missing.set(hash(event.type(), tag));
-        }
-        // The replacement of an erased event has placeholder values, so its tags prove nothing.
-        if (Shredded.is(event)) {
+  private boolean isWithin(Duration duration, long sinceNanos) {
+    return nanos.getAsLong() - sinceNanos < duration.toNanos();
+  }
+
+  private AuditFindings catchUp(EventLog log, long last) {
+    boolean isHome = isHome(log);
+    // A thread keeps the findings that it has loaded, because threads can be using different logs.
+    AuditFindings loaded = null;
+    boolean isOtherLog = false;
+    int pages = 0;
+int restarts = 0;
+while (restarts < MAX_RESTARTS) {
+      if (isFarBehind(loaded == null ? current.get() : loaded, last)) {
+ turn.take(isHome ? TURN_TIMEOUT : TRANSACTION_TURN_TIMEOUT); }
+AuditFindings findings = loaded == null ? current.get() : loaded;
+if (!isFarBehind(findings, last)) { turn.release(); }
+      if (findings == null) {
+        findings = new AuditCheckpoints(log, tagging).load();
+        boolean isFirst = current.compareAndSet(null, findings);
+        if (!isFirst && !isOtherLog) {
           continue;
         }
-        if (staleTypes.add(event.type())) {
-          LOG.log(
-              Level.WARNING,
-              "the "
-                  + event.type()
-                  + " event at position "
-                  + event.position()
-                  + " lacks a tag that was declared later. A decision over such a tag reads all"
-                  + " events of that type, so it is slower than other decisions");
-        }
+        loaded = findings;
       }
+      Step step = auditPage(log, findings, false);
+      if (step == null) {
+        discard(findings);
+        loaded = null;
+        isOtherLog = !isHome;
+restarts++;
+        continue;
+      }
+      if (step.isAtEnd) {
+        return findings;
+      }
+      pages++;
+      if (loaded != null && pages == FIRST_PAGES && findings.witnesses().isEmpty()) {
+        findings.add(tagging.lateTagsOfOldest(log, OLDEST_EVENTS));
+      }
+      boolean hasDoneItsShare = loaded == null || pages >= FIRST_PAGES;
+      // Fast writers must not keep a decision here beyond the events that it needs.
+      if (step.from > last || (hasDoneItsShare && !mustFinish(findings, isOtherLog))) { return findings; } }
+throw new EventLogException(EventLogException.Kind.UNAVAILABLE, "cannot audit the tags, because the log keeps losing events; check that stream " + TagIndex.STREAM + " has no $maxCount or $maxAge, and repeat the decision");
+}
+
+private static boolean isFarBehind(@Nullable AuditFindings findings, long last) {
+return findings == null || last - findings.end() > MAX_UNSHARED_POSITIONS; }
+
+  /**
+   * A pass whose result cannot be stored is spread over the decisions, until it finds a late tag.
+   */
+  private boolean mustFinish(AuditFindings findings, boolean isOtherLog) {
+    if (!findings.witnesses().isEmpty()) {
+      return true;
     }
-  }
-
-  private boolean lacksTag(String type, EventQuery.Item item) {
-    synchronized (missing) {
-      return (item.types().isEmpty() || item.types().contains(type))
-          && item.tags().stream().anyMatch(tag -> missing.get(hash(type, tag)));
+    if (writer.isRejected()) {
+      return false;
     }
+    return tagging.events().tagVersion() > 1 || (!isOtherLog && isWithin(MAX_WAIT, begunNanos));
   }
 
-  private static int hash(String type, String tag) {
-    return (31 * type.hashCode() + tag.hashCode()) & HASH_MASK;
+  /**
+   * Audits the next page, and saves if that is due. Returns null if the findings do not fit the
+   * log.
+   */
+  private @Nullable Step auditPage(EventLog log, AuditFindings findings, boolean savesCursor) {
+    List<History> lost = new ArrayList<>();
+    for (History history : findings.histories()) {
+      var reader = new HistoryReader(log, tagging.read(AuditFindings.PAGE_EVENTS), history);
+      Page page;
+      try {
+        page = reader.read(history.end());
+      } catch (LostHistoryException e) {
+        lost.add(history); // A transaction was rolled back, or has not committed yet.
+        continue;
+      }
+      History reached = Objects.requireNonNull(reader.history());
+      List<LateTag> late = tagging.lateTags(page.events());
+      late.stream().filter(tag -> !tag.isErased()).findFirst().ifPresent(this::report);
+      LateTag unexpected = findings.signOfChange(late);
+if (unexpected != null) {
+current.compareAndSet(findings, findings.restartedBy(unexpected));
+return null; }
+findings.advance(page, late, reached, lost);
+if (page.end()) {
+turn.release(); // A waiting transaction may hold the lock that saving needs.
+}
+      boolean fits = true;
+      if (isHome(log) && (savesCursor || findings.isSaveDue())) {
+        fits = writer.save(findings, reached, savesCursor);
+      }
+      return fits ? new Step(history.end(), page.end()) : null;
+    }
+    return null;
   }
 
-  /** Returns an event with its stored tags, and the tags that it would get today. */
-  private RecordedEvent retag(RecordedEvent event) {
-    ProposedEvent stored = event.event();
-    Set<String> tags = new LinkedHashSet<>(stored.tags());
-    try {
-      events
-          .read(event)
-          .forEach(
-              value -> tags.addAll(events.write(stored.id(), value, EventContext.NONE).tags()));
-    } catch (RuntimeException e) {
-      // The event may belong to another application, or lack the field from which a tag is made.
+  private void report(LateTag tag) {
+    boolean wasReported = hasReportedLateTag.getAndSet(true);
+    if (!wasReported) {
       LOG.log(
-          Level.DEBUG, "cannot compute the tags of the event at position " + event.position(), e);
+          Level.INFO,
+          "the "
+              + tag.type()
+              + " event at position "
+              + tag.position()
+              + " lacks a tag that was declared later."
+ + " Decisions over tags wait until all such events are indexed");
     }
-    return new RecordedEvent(
-        event.position(),
-        event.stream(),
-        event.revision(),
-        event.created(),
-        new ProposedEvent(
-            stored.id(),
-            stored.type(),
-            stored.contentType(),
-            stored.data(),
-            stored.metadata(),
-            List.copyOf(tags)));
+  }
+
+  @SuppressWarnings("ReferenceEquality") // A proxy can forward equals to the log that it wraps.
+  private boolean isHome(EventLog log) {
+    return log == home;
+  }
+
+  /**
+   * Makes the next decision start from the stored result, because the findings do not fit the log.
+   */
+  void discard(AuditFindings findings) {
+    current.compareAndSet(findings, null);
+  }
+
+  private boolean isUnfinished(AuditFindings findings) {
+    return findings.isLarge()
+        && !writer.isPaused()
+        && (findings.isSaveDue() || findings.gap() != null || !findings.isComplete());
+  }
+
+  /** Audits and stores one page that the decisions have left, and returns whether work remains. */
+  boolean finishPage() {
+    AuditFindings findings = current.get();
+    if (findings == null || writer.isTransaction()) {
+      return false;
+    }
+    Step step;
+    try {
+      if (!findings.isComplete()) {
+        turn.take(TURN_TIMEOUT);
+      }
+      step = auditPage(home, findings, false);
+    } finally {
+      turn.release();
+    }
+    if (!findings.equals(current.get())) { return true; }
+if (step == null) { writer.pause(false); // The decisions use another log, or the next one discards the findings.
+      return false;
+    }
+    writer.awaitIdle();
+    AuditFindings.Gap gap = findings.gap();
+    if (gap != null && !writer.isPaused()) {
+      Page page = home.read(tagging.read(AuditFindings.PAGE_EVENTS).from(gap.first()));
+      findings.fill(gap, page, tagging.lateTags(page.events()));
+    }
+    return isUnfinished(findings);
+  }
+
+  /** Compares one page of old events with the stored result, and returns whether more remain. */
+  boolean reviewPage() {
+    AuditFindings findings = current.get();
+    if (findings == null || !findings.needsReview() || writer.isTransaction()) {
+      return false;
+    }
+    Page page = home.read(tagging.read(AuditFindings.PAGE_EVENTS).from(findings.cursor()));
+    AuditFindings checked =
+        new AuditCheckpoints(home, tagging).check(findings, tagging.lateTags(page.events()));
+    if (!checked.equals(findings)) {
+      LateTag missed = checked.witnesses().getLast();
+      LOG.log(
+          Level.WARNING,
+          "the "
+              + missed.type()
+              + " event at position "
+              + missed.position()
+              + " lacks a tag that was declared later,"
+ + " and decisions since the start may have missed that event."
+              + " Increase JsonEvents.tagVersion whenever a tagging function changes");
+      current.compareAndSet(findings, checked);
+      finishing.start(this);
+      return false;
+    }
+    findings.markReviewed(page);
+    boolean savesCursor = hasDecided.getAndSet(false);
+    if (savesCursor) {
+      auditPage(home, findings, true);
+    }
+    return findings.needsReview();
+  }
+
+  boolean hasThreads() {
+    return finishing.isRunning() || reviewing.isRunning();
+  }
+
+  /** Stops the work in the background. Decisions still audit new events. */
+  void close() {
+    reviewing.close();
+    finishing.close();
   }
 }

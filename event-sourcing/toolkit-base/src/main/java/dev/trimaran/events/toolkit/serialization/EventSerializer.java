@@ -62,6 +62,14 @@ public interface EventSerializer {
   }
 
   /**
+   * Returns the version of the code that computes tags, starting at 1. After a change of the
+   * version, decisions examine all events of the {@linkplain #taggedTypes tagged types} again.
+   */
+  default int tagVersion() {
+    return 1;
+  }
+
+  /**
    * Returns the stored type names of the events that can have a {@linkplain Subject data subject}.
    * If there are any, workers do not store the messages of exceptions, which could quote personal
    * data.

@@ -1,5 +1,6 @@
 package dev.trimaran.events.toolkit.serialization;
 
+import dev.trimaran.base.Checks;
 import dev.trimaran.events.toolkit.context.EventContext;
 import dev.trimaran.events.toolkit.log.ContentType;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
@@ -47,9 +48,11 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class JsonEvents implements EventSerializer {
 
+  private record Tags(Map<Class<?>, Function<Object, List<String>>> functions, int version) {}
+
   private final JsonMapper mapper;
   private final EventTypes types;
-  private final Map<Class<?>, Function<Object, List<String>>> tags;
+  private final Tags tags;
   private final Map<Class<?>, Function<Object, @Nullable String>> subjects;
   private final Upcasters upcasters;
   private final boolean strict;
@@ -62,7 +65,7 @@ public final class JsonEvents implements EventSerializer {
   private JsonEvents(
       JsonMapper mapper,
       EventTypes types,
-      Map<Class<?>, Function<Object, List<String>>> tags,
+      Tags tags,
       Map<Class<?>, Function<Object, @Nullable String>> subjects,
       Upcasters upcasters,
       boolean strict) {
@@ -82,21 +85,47 @@ public final class JsonEvents implements EventSerializer {
    */
   public static JsonEvents of(Class<?>... events) {
     return new JsonEvents(
-        PlainJson.MAPPER, EventTypes.of(List.of(events)), Map.of(), Map.of(), Upcasters.NONE, true);
+        PlainJson.MAPPER,
+        EventTypes.of(List.of(events)),
+        new Tags(Map.of(), 1),
+        Map.of(),
+        Upcasters.NONE,
+        true);
   }
 
   // ---- how events are written
 
   /**
    * Sets the function that computes the tags for events of a class. Queries select events by these
-   * tags. The function replaces any earlier function for the same events.
+   * tags. The function replaces any earlier function for the same events. It is also applied to
+   * stored events, so its result must depend only on the event. When you change it, increase the
+   * {@linkplain #tagVersion(int) tag version}.
    */
   public <E> JsonEvents tagged(Class<E> event, Function<E, List<String>> tagger) {
-    var updatedTags = new HashMap<>(tags);
+    var updatedTags = new HashMap<>(tags.functions);
     for (String name : types.namesOf(event)) {
       updatedTags.put(types.classOf(name), value -> tagger.apply(event.cast(value)));
     }
-    return new JsonEvents(mapper, types, updatedTags, subjects, upcasters, strict);
+    return new JsonEvents(
+        mapper, types, new Tags(updatedTags, tags.version), subjects, upcasters, strict);
+  }
+
+  /**
+   * Sets the version of the {@linkplain #tagged tagging functions}, which is 1 by default. Increase
+   * it whenever a function returns new tags for existing events. The first decision then examines
+   * all stored events, so that no decision misses an event that lacks such a tag.
+   *
+   * @throws IllegalArgumentException if the version is less than 1
+   */
+  public JsonEvents tagVersion(int version) {
+    Checks.argument(version >= 1, "the tag version must be at least 1, but is " + version);
+    return new JsonEvents(
+        mapper, types, new Tags(tags.functions, version), subjects, upcasters, strict);
+  }
+
+  @Override
+  public int tagVersion() {
+    return tags.version;
   }
 
   /**
@@ -265,7 +294,7 @@ public final class JsonEvents implements EventSerializer {
               upcasters.version(type),
               event.getClass(),
               subjects.getOrDefault(event.getClass(), unused -> null).apply(event)),
-          tags.getOrDefault(event.getClass(), unused -> List.of()).apply(event));
+          tags.functions.getOrDefault(event.getClass(), unused -> List.of()).apply(event));
     } catch (JacksonException e) {
       throw new SerializationException(
           event.getClass().getName() + " cannot be written as JSON: " + e.getOriginalMessage(), e);
@@ -478,7 +507,7 @@ older version of your event, supply the missing fields with JsonEvents.changed\
 
   @Override
   public List<String> taggedTypes() {
-    return tags.keySet().stream()
+    return tags.functions.keySet().stream()
         .flatMap(type -> typesOf(type).stream())
         .distinct()
         .sorted()
