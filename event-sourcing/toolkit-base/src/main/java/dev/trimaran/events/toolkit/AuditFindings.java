@@ -93,13 +93,18 @@ final class AuditFindings {
     return new AuditFindings(AuditCheckpoint.empty(all));
   }
 
-  /** Returns a late tag of a new kind, which the code that produced the origin may not have known. */
-synchronized @Nullable LateTag signOfChange(List<LateTag> late) {
-return needsReview() ? late.stream().filter(this::isNewKind).findFirst().orElse(null) : null; }
+  /**
+   * Returns a late tag of a new kind, which the code that produced the origin may not have known.
+   */
+  synchronized @Nullable LateTag signOfChange(List<LateTag> late) {
+    return needsReview() ? late.stream().filter(this::isNewKind).findFirst().orElse(null) : null;
+  }
 
-private boolean isNewKind(LateTag tag) { return !tag.isErased() && !covers(witnesses, tag.type(), tag.kind()); }
+  private boolean isNewKind(LateTag tag) {
+    return !tag.isErased() && !covers(witnesses, tag.type(), tag.kind());
+  }
 
-synchronized List<History> histories() {
+  synchronized List<History> histories() {
     return List.copyOf(histories);
   }
 

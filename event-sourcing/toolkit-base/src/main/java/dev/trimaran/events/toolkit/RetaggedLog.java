@@ -154,10 +154,19 @@ final class RetaggedLog implements EventLog {
 
   @Override
   public void close() {
-    log.close(); }
+    log.close();
+  }
 
-/** Commands that conflict take turns on equal logs, although each decision has its own instance. */
-@Override public boolean equals(@Nullable Object other) { return other instanceof RetaggedLog retagged && Objects.equals(log, retagged.log); }
+  /**
+   * Commands that conflict take turns on equal logs, although each decision has its own instance.
+   */
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof RetaggedLog retagged && Objects.equals(log, retagged.log);
+  }
 
-@Override public int hashCode() { return log.hashCode(); }
+  @Override
+  public int hashCode() {
+    return log.hashCode();
+  }
 }

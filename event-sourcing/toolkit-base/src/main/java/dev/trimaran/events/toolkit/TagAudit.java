@@ -30,7 +30,7 @@ final class TagAudit {
   private static final System.Logger LOG = System.getLogger(EventStore.class.getName());
   private static final int FIRST_PAGES = 10;
   private static final int OLDEST_EVENTS = 100;
-private static final int MAX_RESTARTS = 20;
+  private static final int MAX_RESTARTS = 20;
 
   /** Threads read up to this many new positions at the same time, instead of waiting for a turn. */
   private static final int MAX_UNSHARED_POSITIONS = 100;
@@ -132,12 +132,15 @@ private static final int MAX_RESTARTS = 20;
     AuditFindings loaded = null;
     boolean isOtherLog = false;
     int pages = 0;
-int restarts = 0;
-while (restarts < MAX_RESTARTS) {
+    int restarts = 0;
+    while (restarts < MAX_RESTARTS) {
       if (isFarBehind(loaded == null ? current.get() : loaded, last)) {
- turn.take(isHome ? TURN_TIMEOUT : TRANSACTION_TURN_TIMEOUT); }
-AuditFindings findings = loaded == null ? current.get() : loaded;
-if (!isFarBehind(findings, last)) { turn.release(); }
+        turn.take(isHome ? TURN_TIMEOUT : TRANSACTION_TURN_TIMEOUT);
+      }
+      AuditFindings findings = loaded == null ? current.get() : loaded;
+      if (!isFarBehind(findings, last)) {
+        turn.release();
+      }
       if (findings == null) {
         findings = new AuditCheckpoints(log, tagging).load();
         boolean isFirst = current.compareAndSet(null, findings);
@@ -151,7 +154,7 @@ if (!isFarBehind(findings, last)) { turn.release(); }
         discard(findings);
         loaded = null;
         isOtherLog = !isHome;
-restarts++;
+        restarts++;
         continue;
       }
       if (step.isAtEnd) {
@@ -163,12 +166,20 @@ restarts++;
       }
       boolean hasDoneItsShare = loaded == null || pages >= FIRST_PAGES;
       // Fast writers must not keep a decision here beyond the events that it needs.
-      if (step.from > last || (hasDoneItsShare && !mustFinish(findings, isOtherLog))) { return findings; } }
-throw new EventLogException(EventLogException.Kind.UNAVAILABLE, "cannot audit the tags, because the log keeps losing events; check that stream " + TagIndex.STREAM + " has no $maxCount or $maxAge, and repeat the decision");
-}
+      if (step.from > last || (hasDoneItsShare && !mustFinish(findings, isOtherLog))) {
+        return findings;
+      }
+    }
+    throw new EventLogException(
+        EventLogException.Kind.UNAVAILABLE,
+        "cannot audit the tags, because the log keeps losing events; check that stream "
+            + TagIndex.STREAM
+            + " has no $maxCount or $maxAge, and repeat the decision");
+  }
 
-private static boolean isFarBehind(@Nullable AuditFindings findings, long last) {
-return findings == null || last - findings.end() > MAX_UNSHARED_POSITIONS; }
+  private static boolean isFarBehind(@Nullable AuditFindings findings, long last) {
+    return findings == null || last - findings.end() > MAX_UNSHARED_POSITIONS;
+  }
 
   /**
    * A pass whose result cannot be stored is spread over the decisions, until it finds a late tag.
@@ -202,13 +213,14 @@ return findings == null || last - findings.end() > MAX_UNSHARED_POSITIONS; }
       List<LateTag> late = tagging.lateTags(page.events());
       late.stream().filter(tag -> !tag.isErased()).findFirst().ifPresent(this::report);
       LateTag unexpected = findings.signOfChange(late);
-if (unexpected != null) {
-current.compareAndSet(findings, findings.restartedBy(unexpected));
-return null; }
-findings.advance(page, late, reached, lost);
-if (page.end()) {
-turn.release(); // A waiting transaction may hold the lock that saving needs.
-}
+      if (unexpected != null) {
+        current.compareAndSet(findings, findings.restartedBy(unexpected));
+        return null;
+      }
+      findings.advance(page, late, reached, lost);
+      if (page.end()) {
+        turn.release(); // A waiting transaction may hold the lock that saving needs.
+      }
       boolean fits = true;
       if (isHome(log) && (savesCursor || findings.isSaveDue())) {
         fits = writer.save(findings, reached, savesCursor);
@@ -228,7 +240,7 @@ turn.release(); // A waiting transaction may hold the lock that saving needs.
               + " event at position "
               + tag.position()
               + " lacks a tag that was declared later."
- + " Decisions over tags wait until all such events are indexed");
+              + " Decisions over tags wait until all such events are indexed");
     }
   }
 
@@ -265,8 +277,11 @@ turn.release(); // A waiting transaction may hold the lock that saving needs.
     } finally {
       turn.release();
     }
-    if (!findings.equals(current.get())) { return true; }
-if (step == null) { writer.pause(false); // The decisions use another log, or the next one discards the findings.
+    if (!findings.equals(current.get())) {
+      return true;
+    }
+    if (step == null) {
+      writer.pause(false); // The decisions use another log, or the next one discards the findings.
       return false;
     }
     writer.awaitIdle();
@@ -296,7 +311,7 @@ if (step == null) { writer.pause(false); // The decisions use another log, or th
               + " event at position "
               + missed.position()
               + " lacks a tag that was declared later,"
- + " and decisions since the start may have missed that event."
+              + " and decisions since the start may have missed that event."
               + " Increase JsonEvents.tagVersion whenever a tagging function changes");
       current.compareAndSet(findings, checked);
       finishing.start(this);

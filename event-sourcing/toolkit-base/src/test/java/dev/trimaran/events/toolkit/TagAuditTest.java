@@ -40,31 +40,39 @@ class TagAuditTest {
 
   private static final int EVENTS = 3_000;
   private static final int SAMPLE = 400;
-  private static final JsonEvents OLD = JsonEvents.of(Booked.class).tagged(Booked.class, e -> List.of("seat:" + e.seat()));
-  private static final JsonEvents NEW = OLD.tagged(Booked.class, e -> e.guest().isEmpty() ? List.of("seat:" + e.seat()) : List.of("seat:" + e.seat(), "guest:" + e.guest()));
+  private static final JsonEvents OLD =
+      JsonEvents.of(Booked.class).tagged(Booked.class, e -> List.of("seat:" + e.seat()));
+  private static final JsonEvents NEW =
+      OLD.tagged(
+          Booked.class,
+          e ->
+              e.guest().isEmpty()
+                  ? List.of("seat:" + e.seat())
+                  : List.of("seat:" + e.seat(), "guest:" + e.guest()));
 
   private final AtomicLong eventsRead = new AtomicLong();
   private final AtomicLong nanos = new AtomicLong();
   private MemoryEventLog memory = new MemoryEventLog();
   private EventLogException.@Nullable Kind appendFailure;
   private Consumer<Read> beforeRead = read -> {};
-  private final EventLog log = new ForwardingEventLog(memory) {
-    @Override
-    public Page read(Read read) {
-      beforeRead.accept(read);
-      Page page = memory.read(read);
-      eventsRead.addAndGet(page.events().size());
-      return page;
-    }
+  private final EventLog log =
+      new ForwardingEventLog(memory) {
+        @Override
+        public Page read(Read read) {
+          beforeRead.accept(read);
+          Page page = memory.read(read);
+          eventsRead.addAndGet(page.events().size());
+          return page;
+        }
 
-    @Override
-    public AppendResult append(Append append) {
-      if (appendFailure != null) {
-        throw new EventLogException(appendFailure, "injected");
-      }
-      return memory.append(append);
-    }
-  };
+        @Override
+        public AppendResult append(Append append) {
+          if (appendFailure != null) {
+            throw new EventLogException(appendFailure, "injected");
+          }
+          return memory.append(append);
+        }
+      };
 
   /** Returns an audit whose background steps the test runs itself. */
   private TagAudit start(JsonEvents events) {
@@ -74,7 +82,13 @@ class TagAuditTest {
   }
 
   private void write(JsonEvents events, int from, int to, IntFunction<String> guest) {
-    EventStore.over(memory, events).append("hall", ExpectedRevision.ANY, IntStream.range(from, to).mapToObj(seat -> new Booked(seat, guest.apply(seat))).toList());
+    EventStore.over(memory, events)
+        .append(
+            "hall",
+            ExpectedRevision.ANY,
+            IntStream.range(from, to)
+                .mapToObj(seat -> new Booked(seat, guest.apply(seat)))
+                .toList());
   }
 
   private void writeGuests(int count) {
@@ -111,7 +125,8 @@ class TagAuditTest {
 
   private static MemoryEventLog copy(List<RecordedEvent> events) {
     var copy = new MemoryEventLog();
-    events.forEach(event -> copy.append(Append.to(event.stream(), ExpectedRevision.ANY, List.of(event.event()))));
+    events.forEach(event ->
+        copy.append(Append.to(event.stream(), ExpectedRevision.ANY, List.of(event.event()))));
     return copy;
   }
 
@@ -142,10 +157,14 @@ class TagAuditTest {
   void theRecordsContainNoTagsAndTheSerializerSkipsThem() {
     writeGuests(EVENTS);
     seats(start(NEW), "seat:1");
-    assertThat(stored().stream().skip(EVENTS)).isNotEmpty().allSatisfy(record -> {
-      assertThat(OLD.read(record)).isEmpty();
-      assertThat(new String(record.event().data(), StandardCharsets.UTF_8) + record.event().tags()).doesNotContain("guest");
-    });
+    assertThat(stored().stream().skip(EVENTS))
+        .isNotEmpty()
+        .allSatisfy(record -> {
+          assertThat(OLD.read(record)).isEmpty();
+          assertThat(
+                  new String(record.event().data(), StandardCharsets.UTF_8) + record.event().tags())
+              .doesNotContain("guest");
+        });
   }
 
   @Test
@@ -171,7 +190,8 @@ class TagAuditTest {
   void theSampleFindsNewValuesOfAKnownKind() {
     writeGuests(EVENTS);
     seats(start(NEW), "seat:1");
-    JsonEvents both = OLD.tagged(Booked.class, e -> List.of("guest:" + e.guest(), "guest:#" + e.seat()));
+    JsonEvents both =
+        OLD.tagged(Booked.class, e -> List.of("guest:" + e.guest(), "guest:#" + e.seat()));
     assertFinds(start(both), "guest:#2345", 2_345, 2 * EVENTS);
     assertFinds(start(both), "guest:#2346", 2_346, SAMPLE);
   }
@@ -251,12 +271,14 @@ class TagAuditTest {
   void aTransactionTakesOverFromAThreadThatWaitsForItsConnection() {
     writeGuests(EVENTS);
     TagAudit audit = start(NEW);
-    beforeRead = read -> {
-      if (read.selection() instanceof Selection.Stream) {
-        beforeRead = later -> {};
-        assertThat(CompletableFuture.supplyAsync(() -> seats(audit, memory, "guest:g7")).join()).containsExactly(7L);
-      }
-    };
+    beforeRead =
+        read -> {
+          if (read.selection() instanceof Selection.Stream) {
+            beforeRead = later -> {};
+            assertThat(CompletableFuture.supplyAsync(() -> seats(audit, memory, "guest:g7")).join())
+                .containsExactly(7L);
+          }
+        };
     assertFinds(audit, "guest:g8", 8, SAMPLE);
   }
 
@@ -300,7 +322,8 @@ class TagAuditTest {
     write(OLD, 10, count - 10, seat -> "ann");
     write(NEW, count - 10, count, seat -> "ann");
     TagAudit audit = start(NEW);
-    assertThat(seats(audit, "guest:ann")).isEqualTo(IntStream.range(0, count).asLongStream().boxed().toList());
+    assertThat(seats(audit, "guest:ann"))
+        .isEqualTo(IntStream.range(0, count).asLongStream().boxed().toList());
     eventsRead.set(0);
     assertThat(seats(audit, "guest:ann", "seat:77")).containsExactly(77L);
     assertThat(eventsRead.get()).isLessThan(30);
@@ -324,7 +347,8 @@ class TagAuditTest {
 
   @Test
   void anImportWithOtherPositionsCausesOnePass() {
-    EventStore.over(memory, OLD).append("omitted", ExpectedRevision.ANY, List.of(new Booked(-1, "")));
+    EventStore.over(memory, OLD)
+        .append("omitted", ExpectedRevision.ANY, List.of(new Booked(-1, "")));
     writeOnlyAnn(EVENTS, 2_345);
     seats(start(NEW), "seat:1");
     memory = copy(stored().stream().skip(1).toList());
@@ -336,7 +360,8 @@ class TagAuditTest {
   void anErasureCausesNoPassAndItsReplacementKeepsALateTag() {
     JsonEvents untagged = JsonEvents.of(Booked.class).subject(Booked.class, Booked::guest);
     write(untagged, 0, EVENTS, seat -> "g" + seat);
-    JsonEvents replacing = NEW.forgotten(Booked.class, erased -> new Booked((int) erased.revision(), "nobody"));
+    JsonEvents replacing =
+        NEW.forgotten(Booked.class, erased -> new Booked((int) erased.revision(), "nobody"));
     seats(start(replacing), "seat:1");
     memory.forget("g0");
     TagAudit audit = start(replacing);
