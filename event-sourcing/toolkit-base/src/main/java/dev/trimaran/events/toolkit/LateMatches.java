@@ -19,6 +19,9 @@ final class LateMatches {
 
   private static final long FIRST_BUDGET = 8;
 
+  /** One record of the index can exhaust a budget, so a plan reads small pages. */
+  private static final int PAGES_PER_BUDGET = 4;
+
   /**
    * A superset of an item's late matches: the index entries of some hashes, and the matches of
    * another item.
@@ -115,7 +118,7 @@ final class LateMatches {
   /** Adds the positions of a plan, or returns false if they exceed the budget. */
   private boolean collect(Plan plan, AuditFindings.Hints hints, long budget) {
     var found = new Candidates();
-    int pageSize = (int) Math.min(budget, AuditFindings.PAGE_EVENTS);
+    int pageSize = (int) Math.min(budget / PAGES_PER_BUDGET, AuditFindings.PAGE_EVENTS);
     hints.pending().stream()
         .filter(entry -> plan.hashes.contains(entry.hash()))
         .forEach(entry -> found.offer(entry.position()));

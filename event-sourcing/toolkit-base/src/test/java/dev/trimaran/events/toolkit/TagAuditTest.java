@@ -283,6 +283,18 @@ class TagAuditTest {
   }
 
   @Test
+  void aRollbackCausesNoPass() {
+    writeGuests(EVENTS);
+    MemoryEventLog transaction = copy(stored());
+    EventStore.over(transaction, NEW)
+        .append("box", ExpectedRevision.ANY, List.of(new Booked(0, "bob")));
+    TagAudit audit = start(NEW);
+    assertThat(seats(audit, transaction, "guest:bob")).hasSize(1);
+    write(OLD, EVENTS, EVENTS + 1, seat -> "ann");
+    assertFinds(audit, "guest:ann", EVENTS, 30);
+  }
+
+  @Test
   void withoutPermissionEachDecisionAuditsOnePage() {
     writeOnlyAnn(13_000, 11_500);
     appendFailure = EventLogException.Kind.DENIED;

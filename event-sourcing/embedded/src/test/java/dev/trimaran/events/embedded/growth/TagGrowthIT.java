@@ -81,7 +81,7 @@ class TagGrowthIT {
               lateStarts.add(log.measure(() -> assertOneMatch(restarted, "ticket:1")));
               return log.measure(() -> decideOverLateTags(restarted));
             })
-        .assertFlat(new Cost(10, 16_384, 0, 0));
+        .assertFlat();
     growth("a start with unchanged tags on " + kind, starts).assertFlat();
     growth("a start with late tags on " + kind, lateStarts).assertFlat(SAMPLE_SLACK);
   }
