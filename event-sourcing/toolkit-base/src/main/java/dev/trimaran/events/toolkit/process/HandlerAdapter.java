@@ -128,8 +128,7 @@ final class HandlerAdapter extends LogAdapter {
     @Override
     public Result.Fetched fetchBacklog(Task.FetchBacklog fetch, CallMonitor monitor) {
       StoredBacklog backlog = fetch.backlog();
-      Page page = readBacklog(fetch);
-      verify();
+      Page page = readBacklog(fetch, monitor);
       if (backlog.reason() != null
           && page.events().stream().noneMatch(event -> event.position() == backlog.position())) {
         LOG.log(
@@ -157,7 +156,7 @@ final class HandlerAdapter extends LogAdapter {
     /**
      * Returns a page that includes all of the backlog's events before the position {@code next}.
      */
-    private Page readBacklog(Task.FetchBacklog fetch) {
+    private Page readBacklog(Task.FetchBacklog fetch, CallMonitor monitor) {
       StoredBacklog backlog = fetch.backlog();
       if (fetch.previous() instanceof EventPayload(RecordedEvent previous)) {
         Page page =
@@ -171,6 +170,7 @@ final class HandlerAdapter extends LogAdapter {
         if (!events.isEmpty()
             && KnownEvent.of(previous).is(events.getFirst())
             && (page.end() || events.getLast().position() >= backlog.position())) {
+          verify();
           return new Page(
               events,
               (page.end() ? fetch.last() : events.getLast().position()) + 1,
@@ -179,15 +179,7 @@ final class HandlerAdapter extends LogAdapter {
         }
       }
       // A query needs no revision, and still finds the events of a deleted or truncated stream.
-      Page page =
-          log()
-              .read(
-                  Read.matching(WorkerLog.query(types))
-                      .upToDate()
-                      .from(backlog.position())
-                      .atMost(backlog.reason() == null ? TURN_EVENTS : 1));
-      return new Page(
-          page.events(), page.end() ? fetch.last() + 1 : page.next(), page.end(), page.last());
+      return backlogReader.read(fetch, backlog.position(), monitor).page();
     }
   }
 }

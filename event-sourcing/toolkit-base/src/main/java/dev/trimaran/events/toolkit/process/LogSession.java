@@ -36,6 +36,7 @@ abstract class LogSession implements Adapter.CallingSession {
   final WorkerLog streams;
   final List<String> types;
   final OwnWrites writes;
+  final BacklogReader backlogReader = new BacklogReader(this);
   private final Versions versions;
   private final WorkerLease lease;
   private final ProcessProgress claimed;
@@ -82,6 +83,9 @@ abstract class LogSession implements Adapter.CallingSession {
 
   /** Adds the pending deadlines, and the calls that the previous holder may not have finished. */
   void recover(ProcessProgress progress, long position, List<Item> timers, List<Item> unfinished) {}
+
+  /** Receives each stored checkpoint, and the number of steps and commands since the last. */
+  void saved(ProcessProgress progress, int written) {}
 
   @Override
   public Result.OfLoad load(CallMonitor monitor) {
@@ -177,6 +181,12 @@ abstract class LogSession implements Adapter.CallingSession {
     return monitor.fetched(items, page);
   }
 
+  @Override
+  public Result.Fetched fetchReleased(Task.FetchReleased fetch, CallMonitor monitor) {
+    BacklogReader.Inputs inputs = backlogReader.readReleased(fetch, monitor);
+    return monitor.fetched(inputs.items(), inputs.page());
+  }
+
   void verify() {
     try {
       reader.verify(reader.history());
@@ -219,6 +229,8 @@ abstract class LogSession implements Adapter.CallingSession {
       nextRequest = streams.readRequests(nextRequest, requests);
       requests.forEach(this::requested);
       requests.addAll(automaticRetries(WorkerLog.backlogs(previous, WorkerLog.State.EMPTY)));
+    } else {
+      backlogReader.clear();
     }
     return new Result.Polled(requests);
   }
@@ -268,6 +280,7 @@ abstract class LogSession implements Adapter.CallingSession {
     savedState = state;
     writes.saved(written, lease.lastWrite());
     previous = progress;
+    saved(progress, written.size());
     return Result.OK;
   }
 

@@ -32,6 +32,11 @@ final class OpenDeadlines {
     this.currentName = currentName;
   }
 
+  /** Adds a deadline from a snapshot, instead of the steps that the snapshot summarizes. */
+  void restore(Deadline deadline) {
+    open.put(deadline.name(), deadline);
+  }
+
   void apply(ProcessStep step, RecordedEvent event) {
     open.values().removeIf(deadline -> deadline.id().equals(step.input()));
     for (ProcessStep.Entry entry : step.entries()) {

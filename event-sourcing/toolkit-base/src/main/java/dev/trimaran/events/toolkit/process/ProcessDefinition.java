@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -298,6 +299,10 @@ public final class ProcessDefinition<S, E> {
 
   boolean declaresSubject(Object value) {
     return withSubject.stream().anyMatch(type -> type.isInstance(value));
+  }
+
+  Map<String, String> deadlineRenames() {
+    return new TreeMap<>(deadlines);
   }
 
   String currentDeadlineName(String deadline) {

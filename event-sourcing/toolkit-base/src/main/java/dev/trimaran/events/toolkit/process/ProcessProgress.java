@@ -108,6 +108,11 @@ record ProcessProgress(
       Map<String, Long> missed,
       Map<String, Long> resumed) {}
 
+  /** Returns the position of the first step that a new holder needs, except in stuck processes. */
+  long stepsFrom() {
+    return Math.min(deadlinesFrom, undoneFrom);
+  }
+
   /** Returns the evidence of the next checkpoint, which lets it fall back to this one. */
   Evidence evidenceForNext(
       List<StoredBacklog> nextBacklogs,

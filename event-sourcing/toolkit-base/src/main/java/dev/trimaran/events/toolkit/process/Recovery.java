@@ -2,69 +2,60 @@ package dev.trimaran.events.toolkit.process;
 
 import dev.trimaran.events.toolkit.worker.WorkerClock;
 import dev.trimaran.events.toolkit.worker.core.Item;
-import dev.trimaran.events.toolkit.worker.core.Payload;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 
 /** Finds the open work of a process manager in the log: deadlines and unfinished commands. */
 final class Recovery {
-  private final WorkerLog streams;
-  private final ProcessDefinition<?, ?> definition;
 
-  Recovery(WorkerLog streams, ProcessDefinition<?, ?> definition) {
-    this.streams = streams;
-    this.definition = definition;
-  }
+  private Recovery() {}
 
   /**
    * Returns the pending deadlines of all processes, including stuck ones, in no particular order.
    * Needs neither the definition nor the lease, and writes nothing.
    */
   static List<Deadline> pendingDeadlines(WorkerLog streams, ProcessProgress progress) {
-    Map<String, OpenDeadlines> open = new LinkedHashMap<>();
-    new StepLog(streams.log(), streams.name())
-        .readAll(
-            progress.deadlinesFrom(),
-            (step, event) ->
-                open.computeIfAbsent(
-                        step.process(), unused -> new OpenDeadlines(UnaryOperator.identity()))
-                    .apply(step, event));
-    return open.values().stream().flatMap(each -> each.all().stream()).toList();
+    DeadlineTable table = scan(streams, progress);
+    var steps = new StepLog(streams.log(), streams.name());
+    for (Stuck stuck : progress.stuck()) {
+      var history = new StepHistory(steps, stuck.key(), table::currentName);
+      history.catchUp();
+      table.replace(stuck.key(), history.deadlines().all());
+    }
+    return table.entries().map(DeadlineTable.Entry::deadline).toList();
+  }
+
+  /** Like {@link #pendingDeadlines}, without the processes that have a backlog. */
+  static List<Deadline> activeDeadlines(WorkerLog streams, ProcessProgress progress) {
+    DeadlineTable table = scan(streams, progress);
+    progress.stuck().forEach(each -> table.replace(each.key(), List.of()));
+    return table.entries().map(DeadlineTable.Entry::deadline).toList();
+  }
+
+  private static DeadlineTable scan(WorkerLog streams, ProcessProgress progress) {
+    List<DeadlineSnapshots.Slot> slots = new DeadlineSnapshots(streams).slots();
+    Map<String, String> renames = DeadlineCompaction.storedRenames(slots);
+    long from = progress.stepsFrom();
+    DeadlineTable table = new DeadlineScan(streams, slots, renames, from, Long.MAX_VALUE).finish();
+    table.discardBefore(from);
+    return table;
   }
 
   /**
-   * Begins a tenure. Resumes each process that has a step beyond the finished ones, because an
-   * expired deadline is not delivered again.
+   * Loads the open commands of a tenure, and returns the processes to resume: each process that has
+   * a step beyond the finished ones, because an expired deadline is not delivered again.
    */
-  void load(
-      ProcessProgress progress,
-      long position,
-      OpenCommands commands,
-      List<Item> timers,
-      List<Item> unfinished) {
-    Map<String, OpenDeadlines> open = new LinkedHashMap<>();
+  static Set<String> loadCommands(
+      WorkerLog streams, ProcessProgress progress, OpenCommands commands) {
     FinishedSteps kept = FinishedSteps.kept(streams);
     FinishedSteps finished = kept.followedBy(progress);
     Set<String> recent = new LinkedHashSet<>(finished.stuck().keySet());
     new StepLog(streams.log(), streams.name())
-        .readAll(
-            Math.min(progress.deadlinesFrom(), progress.undoneFrom()),
-            (step, event) -> {
-              open.computeIfAbsent(
-                      step.process(), unused -> new OpenDeadlines(definition::currentDeadlineName))
-                  .apply(step, event);
-              if (event.position() >= finished.before()) {
-                recent.add(step.process());
-              }
-            });
-    open.values().forEach(deadlines -> deadlines.all().forEach(each -> timers.add(timer(each))));
+        .readAll(finished.before(), (step, event) -> recent.add(step.process()));
     commands.load(kept, finished, recent);
-    recent.forEach(
-        process -> unfinished.add(Item.untimed(process, position, new Payload.Resume(null))));
+    return recent;
   }
 
   /** Returns the input that the core delivers when a deadline is due. */

@@ -1,8 +1,6 @@
 package dev.trimaran.events.toolkit.process;
 
 import dev.trimaran.events.toolkit.context.Metadata;
-import dev.trimaran.events.toolkit.log.Page;
-import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
 import dev.trimaran.events.toolkit.worker.CallMonitor;
@@ -28,7 +26,7 @@ abstract class RoutingSession<E> extends LogSession {
   static final String STREAM_PREFIX = "stream:";
 
   final OpenCommands commands = new OpenCommands();
-  private final Recovery recovery;
+  private final DeadlineCompaction deadlines;
   private final ProcessDefinition<?, E> definition;
   private final EventSerializer events;
 
@@ -42,12 +40,30 @@ abstract class RoutingSession<E> extends LogSession {
     super(adapter);
     this.definition = definition;
     this.events = events;
-    this.recovery = new Recovery(streams, definition);
+    this.deadlines = new DeadlineCompaction(streams, definition, adapter.clock);
   }
 
   @Override
   void recover(ProcessProgress progress, long position, List<Item> timers, List<Item> unfinished) {
-    recovery.load(progress, position, commands, timers, unfinished);
+    deadlines.load(progress).forEach(each -> timers.add(Recovery.timer(each)));
+    for (String process : Recovery.loadCommands(streams, progress, commands)) {
+      unfinished.add(Item.untimed(process, position, new Payload.Resume(null)));
+    }
+  }
+
+  @Override
+  void saved(ProcessProgress progress, int written) {
+    deadlines.saved(progress, written);
+    deadlines.takeTurn();
+  }
+
+  @Override
+  public Result.OfPoll poll(boolean readsRequests) {
+    Result.OfPoll result = super.poll(readsRequests);
+    if (result instanceof Result.Polled) {
+      deadlines.takeTurn();
+    }
+    return result;
   }
 
   @Override
@@ -106,29 +122,13 @@ abstract class RoutingSession<E> extends LogSession {
     StoredBacklog backlog = fetch.backlog();
     boolean isStream = backlog.obstacle() instanceof Obstacle.UnreadableEvent;
     long from = backlog.position() + (isStream && fetch.skip() ? 1 : 0);
-    Page page =
-        streams
-            .log()
-            .read(
-                Read.matching(WorkerLog.query(types))
-                    .upToDate()
-                    .from(from)
-                    .atMost(Math.clamp(fetch.last() + 1 - from, 1, Read.MAX_EVENTS)));
-    verify();
+    BacklogReader.Inputs inputs = backlogReader.read(fetch, from, monitor);
     List<Item> items = new ArrayList<>();
     if (!isStream && fetch.previous() == null) {
       String skipped = fetch.skip() && !backlog.input().isEmpty() ? backlog.input() : null;
       items.add(Item.untimed(backlog.key(), from, new Payload.Resume(skipped)));
     }
-    page.events().stream()
-        .filter(event -> event.position() <= fetch.last())
-        .forEach(event -> route(event, monitor, items));
-    // An unreadable event may be one that a newer definition has added to this backlog.
-    items.removeIf(item ->
-        !item.key().equals(backlog.key()) && !(item.payload() instanceof Payload.Unreadable));
-    return monitor.fetched(
-        items,
-        new Page(
-            page.events(), page.end() ? fetch.last() + 1 : page.next(), page.end(), page.last()));
+    items.addAll(inputs.items());
+    return monitor.fetched(items, inputs.page());
   }
 }

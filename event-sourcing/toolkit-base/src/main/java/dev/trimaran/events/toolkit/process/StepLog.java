@@ -153,9 +153,8 @@ final class StepLog {
    * Passes the steps of all processes to the consumer, starting at the log position {@code from}.
    */
   void readAll(long from, BiConsumer<ProcessStep, RecordedEvent> consumer) {
-    var steps = new EventQuery.Item(List.of(STEP), List.of("process:" + definition));
     read(
-        Read.matching(new EventQuery(List.of(steps))),
+        allSteps(),
         from,
         event -> {
           ProcessStep step = stepOf(event);
@@ -163,6 +162,16 @@ final class StepLog {
             consumer.accept(step, event);
           }
         });
+  }
+
+  /** Returns one page of the steps of all processes. */
+  Page page(long from, int maxSteps) {
+    return log.read(allSteps().upToDate().from(from).atMost(maxSteps));
+  }
+
+  private Read allSteps() {
+    var steps = new EventQuery.Item(List.of(STEP), List.of("process:" + definition));
+    return Read.matching(new EventQuery(List.of(steps)));
   }
 
   private long read(Read request, long from, Consumer<RecordedEvent> consumer) {

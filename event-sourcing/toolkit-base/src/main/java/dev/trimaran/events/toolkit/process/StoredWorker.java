@@ -111,11 +111,9 @@ record StoredWorker(
   }
 
   private LongSummaryStatistics dueTimes(long nowUs, long maxBytes) {
-    Set<String> keys = backlogs.stream().map(StoredBacklog::key).collect(Collectors.toSet());
     var limited =
         new WorkerLog(new LimitedLog(streams.log(), maxBytes), streams.kind(), streams.name());
-    return Recovery.pendingDeadlines(limited, progress).stream()
-        .filter(deadline -> !keys.contains(deadline.process()))
+    return Recovery.activeDeadlines(limited, progress).stream()
         .mapToLong(deadline -> WorkerClock.micros(deadline.due()))
         .filter(dueUs -> dueUs <= nowUs)
         .summaryStatistics();

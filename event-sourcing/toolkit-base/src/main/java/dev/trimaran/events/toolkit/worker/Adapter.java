@@ -63,12 +63,15 @@ public interface Adapter {
   interface CallingSession extends Session {
     Result.Fetched fetchBacklog(Task.FetchBacklog fetch, CallMonitor monitor);
 
+    Result.Fetched fetchReleased(Task.FetchReleased fetch, CallMonitor monitor);
+
     Result.OfCall call(Task.Call call, CallMonitor monitor);
 
     @Override
     default Result deliver(Task.Delivery task, CallMonitor monitor) {
       return switch (task) {
         case Task.FetchBacklog fetch -> fetchBacklog(fetch, monitor);
+        case Task.FetchReleased fetch -> fetchReleased(fetch, monitor);
         case Task.Call call -> call(call, monitor);
         case Task.Commit ignored ->
             throw new IllegalStateException("the worker has no transactions");

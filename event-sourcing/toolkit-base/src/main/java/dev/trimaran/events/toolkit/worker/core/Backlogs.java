@@ -73,6 +73,8 @@ final class Backlogs {
   /** No backlog is due before this time, which saves a search for each input. */
   private long earliestMs = Long.MIN_VALUE;
 
+  private long releases;
+
   Backlogs(Step step, Runnable markUnsaved) {
     this.markUnsaved = markUnsaved;
     this.step = step;
@@ -96,6 +98,11 @@ final class Backlogs {
 
   Collection<Backlog> all() {
     return all.values();
+  }
+
+  /** Returns a number that increases when a stream stops waiting at an unreadable event. */
+  long releases() {
+    return releases;
   }
 
   /** A released stream does not count, because the cursor must run to end its backlog. */
@@ -162,6 +169,9 @@ final class Backlogs {
 
   /** Continues a backlog with an input that has not failed. */
   void moveTo(Backlog backlog, long position) {
+    if (backlog.isUnrouted() && backlog.reason != null) {
+      releases++;
+    }
     backlog.from = position;
     backlog.reason = null;
     backlog.input = "";

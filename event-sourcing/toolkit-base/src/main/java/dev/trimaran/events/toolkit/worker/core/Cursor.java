@@ -135,7 +135,14 @@ abstract sealed class Cursor permits CallCursor, TransactionCursor {
     }
     items = List.of();
     index = 0;
-    lane.start(waits ? new Task.Await(next, waitMs) : new Task.Fetch(partition, next));
+    lane.start(waits ? new Task.Await(next, waitMs) : fetch());
+  }
+
+  /** Only released streams have pending events before the events that the coverage lacks. */
+  private Task fetch() {
+    return next < coverage.readFrom() && tenure.holds.hasReleased()
+        ? new Task.FetchReleased(next, coverage.readFrom(), tenure.storedBacklogs())
+        : new Task.Fetch(partition, next);
   }
 
   final void accept(Result.Fetched page) {

@@ -160,7 +160,8 @@ final class Holds {
     if (stream != null) {
       stream.isRequested = false;
       tenure.backlogs.schedule(stream, 0);
-      lane.start(new Task.FetchBacklog(stream.stored(), stream.from, stream.skips, null));
+      lane.start(
+          new Task.FetchBacklog(stream.stored(), stream.from, stream.skips, null, List.of()));
     }
   }
 

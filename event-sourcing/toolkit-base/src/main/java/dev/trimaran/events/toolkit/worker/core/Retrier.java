@@ -2,147 +2,69 @@ package dev.trimaran.events.toolkit.worker.core;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
-/** Delivers the backlogs. A <em>turn</em> is one page of one backlog, or ends at a failure. */
+/**
+ * Delivers the backlogs of as many keys at once as the concurrency allows. Only one turn reads at a
+ * time, so that the next turn finds its events in the index that this read has extended.
+ */
 final class Retrier {
-  private final Lane lane;
+  /** No turn begins while the pages of the running turns have this size. */
+  private static final long MAX_BYTES = 32 << 20;
+
   private final Step step;
   private final Tenure tenure;
-  private final Deque<Item> items = new ArrayDeque<>();
-  private Backlogs.@Nullable Backlog current;
 
-  /**
-   * The start of the backlog according to this turn. A missed event can move the real start back.
-   */
-  private long from;
+  /** The running turns by key. A free slot goes to the first turn, which then becomes the last. */
+  private final SequencedMap<String, RetryTurn> running = new LinkedHashMap<>();
 
-  private long next;
+  private final Deque<RetryTurn> idle = new ArrayDeque<>();
 
   Retrier(Step step, Tenure tenure) {
-    this.lane = tenure.newLane(this::done);
     this.step = step;
     this.tenure = tenure;
   }
 
   boolean isBusy() {
-    return current != null;
+    return running.values().stream().anyMatch(RetryTurn::isBusy);
   }
 
   void drive(Set<String> blocked) {
-    while (lane.isReady()) {
-      Backlogs.Backlog backlog = current;
-      Item item = items.peek();
-      if (backlog == null) {
-        if (tenure.mayRetry()) {
-          beginTurn(tenure.backlogs.due(each -> !each.isUnrouted() && !blocked.contains(each.key)));
-        }
-        return;
-      } else if (lane.task() instanceof Task.FetchBacklog failed) {
-        lane.start(failed);
-      } else if (lane.task() instanceof Task.Call failed) {
-        call(failed);
-        return;
-      } else if (item == null || backlog.from != from || !tenure.mayRetry()) {
-        endTurn(backlog);
-      } else if (waitsWithStream(item) || item.position() < backlog.prefix.from(item.type())) {
-        items.remove();
-        advance(backlog);
-      } else {
-        Item timer = timerBefore(backlog, item);
-        if (timer == null || !tenure.holds.holdsInBacklog(timer)) {
-          call(new Task.Call(timer == null ? item : timer, backlog.attempts + 1));
-          return;
-        }
-        endTurn(backlog);
-        tenure.holds.takeOver(backlog, item);
-      }
+    if (!running.isEmpty()) {
+      List.copyOf(running.keySet()).forEach(this::driveTurn);
     }
-  }
-
-  private static @Nullable Item timerBefore(Backlogs.Backlog backlog, Item item) {
-    return backlog.timers.stream()
-        .filter(timer -> timer.timeUs() <= item.timeUs())
-        .min(Timers.ORDER)
-        .orElse(null);
-  }
-
-  private void call(Task.Call call) {
-    tenure.needsLease();
-    if (tenure.mayCall(lane)) {
-      lane.start(call);
+    if (tenure.backlogs.all().isEmpty() || !hasRoom() || !tenure.mayRetry()) {
+      return;
     }
-  }
-
-  /** An event of a process can belong to the backlog of the process and to that of its stream. */
-  private boolean waitsWithStream(Item item) {
-    Backlogs.Backlog stream = tenure.backlogs.get(item.streamKey());
-    return stream != null && stream.isUnrouted() && stream.from <= item.position();
-  }
-
-  private void beginTurn(Backlogs.@Nullable Backlog backlog) {
+    Backlogs.Backlog backlog =
+        tenure.backlogs.due(each ->
+            !each.isUnrouted() && !blocked.contains(each.key) && !running.containsKey(each.key));
     if (backlog != null) {
-      current = backlog;
-      from = backlog.from;
-      lane.start(
-          new Task.FetchBacklog(backlog.stored(), backlog.last, backlog.skips, backlog.previous));
-      if (backlog.isRequested) {
-        backlog.attempts = 0;
-      }
-      backlog.isRequested = false;
-      tenure.backlogs.schedule(backlog, 0);
+      RetryTurn turn = idle.isEmpty() ? new RetryTurn(step, tenure) : idle.pop();
+      running.put(backlog.key, turn);
+      turn.begin(backlog);
     }
   }
 
-  private void endTurn(Backlogs.Backlog backlog) {
-    current = null;
-    items.clear();
-    if (backlog.reason == null && backlog.from > backlog.last) {
-      tenure.endBacklog(backlog);
+  private void driveTurn(String key) {
+    RetryTurn turn = Objects.requireNonNull(running.get(key));
+    boolean wasCalling = turn.isCalling();
+    turn.drive();
+    if (!turn.isBusy()) {
+      running.remove(key);
+      idle.push(turn);
+    } else if (!wasCalling && turn.isCalling()) {
+      running.putLast(key, turn);
     }
   }
 
-  private void done(Task task, Result result) {
-    Backlogs.Backlog backlog = Objects.requireNonNull(current);
-    if (task instanceof Task.FetchBacklog fetch && result instanceof Result.Fetched page) {
-      items.addAll(page.items());
-      next = Math.max(from, Math.min(page.next(), fetch.last() + 1));
-      if (items.isEmpty() || items.element().position() > from) {
-        advance(backlog);
-      }
-    } else if (task instanceof Task.Call call && result instanceof Result.OfCall outcome) {
-      if (backlog.from != from) {
-        return; // The next turn repeats this call after the missed event.
-      }
-      boolean isOwn = call.item().key().equals(backlog.key);
-      if (!isOwn && result instanceof Result.Threw unreadable && tenure.holds.isFull()) {
-        // No further stream can be stuck, so the process stays stuck in its place.
-        tenure.backlogs.failed(backlog, call.attempt(), unreadable);
-        endTurn(backlog);
-        return;
-      }
-      tenure.called(call, outcome, from, backlog.last);
-      if (isOwn && result instanceof Result.Threw) {
-        endTurn(backlog);
-      } else if (call.item().equals(items.peek())) {
-        backlog.previous = items.remove().payload();
-        if (!step.settings.countsFirstAttempts()) {
-          tenure.events++;
-        }
-        advance(backlog);
-        if (items.isEmpty()) {
-          endTurn(backlog);
-        }
-      }
-    }
-  }
-
-  private void advance(Backlogs.Backlog backlog) {
-    if (backlog.from == from) {
-      from = items.isEmpty() ? next : items.element().position();
-      tenure.backlogs.moveTo(backlog, from);
-    }
+  private boolean hasRoom() {
+    return running.size() < step.concurrency
+        && running.values().stream().noneMatch(RetryTurn::isFetching)
+        && running.values().stream().mapToLong(RetryTurn::bytes).sum() < MAX_BYTES;
   }
 }

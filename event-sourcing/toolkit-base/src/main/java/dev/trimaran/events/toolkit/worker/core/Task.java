@@ -50,9 +50,21 @@ public sealed interface Task {
    * Result.Fetched}.
    *
    * @param previous the payload of the last successful call since the failure, if any
+   * @param all the backlogs of all keys, for which the same pass over the log can serve
    */
-  record FetchBacklog(StoredBacklog backlog, long last, boolean skip, @Nullable Payload previous)
+  record FetchBacklog(
+      StoredBacklog backlog,
+      long last,
+      boolean skip,
+      @Nullable Payload previous,
+      List<StoredBacklog> all)
       implements Delivery {}
+
+  /**
+   * Reads the next events in {@code [from, before)} of the streams that are no longer stuck at an
+   * unreadable event. Ends with {@link Result.Fetched}.
+   */
+  record FetchReleased(long from, long before, List<StoredBacklog> all) implements Delivery {}
 
   /** Calls the application. Ends with {@link Result.Called} or {@link Result.Threw}. */
   record Call(Item item, int attempt) implements Delivery {}
