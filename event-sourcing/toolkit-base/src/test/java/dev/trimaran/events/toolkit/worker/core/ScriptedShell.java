@@ -174,6 +174,8 @@ final class ScriptedShell {
                   .filter(item -> item.key().equals(fetch.backlog().key()))
                   .toList(),
               fetch.last() + 1);
+      case Task.FetchReleased fetch ->
+          page(List.copyOf(log.subList((int) fetch.from(), (int) fetch.before())), fetch.before());
       case Task.Save save -> {
         saved = save.checkpoint();
         yield Result.OK;
