@@ -5,6 +5,8 @@ import dev.trimaran.events.toolkit.log.EventQuery;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
+import dev.trimaran.events.toolkit.worker.contention.SharedCheck;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -33,6 +35,7 @@ final class OwnWrites {
       Comparator.comparingLong(Write::position).thenComparing(Write::id);
 
   private final EventLog log;
+  private final SharedCheck leaseCheck = new SharedCheck(Duration.ofSeconds(2));
   private final Set<Write> unsaved = new ConcurrentSkipListSet<>(ORDER);
 
   /** The unsaved writes by process. No set is empty. */
@@ -81,7 +84,10 @@ final class OwnWrites {
             .toList()
             .reversed();
     // A concurrent checkpoint can empty the set, but replaces the lease first.
-    return !areStored(unconfirmed.isEmpty() && confirmedBefore == 0 ? List.of(lease) : unconfirmed);
+    if (unconfirmed.isEmpty() && confirmedBefore == 0) {
+      return !leaseCheck.passes(() -> areStored(List.of(lease)));
+    }
+    return !areStored(unconfirmed);
   }
 
   /** Returns whether another instance has written an event since this one last wrote the lease. */

@@ -11,9 +11,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -43,7 +45,7 @@ class ContentionTest {
                     }
                   }
                 });
-        Await.until("the thread waits", () -> LockSupport.getBlocker(thread) instanceof Condition);
+        awaitQueued(thread);
         waiting.add(thread);
       }
       waiting.getFirst().interrupt();
@@ -51,6 +53,26 @@ class ContentionTest {
       assertThat(admitted).isEmpty();
     }
     Await.until("the others are admitted", () -> admitted.equals(waiting));
+  }
+
+  @Test
+  void callsShareOnlyASuccessfulCheckThatBeganAfterTheirRequests() throws Exception {
+    var shared = new SharedCheck(Duration.ofDays(1));
+    var checks = new AtomicLong();
+    List<FutureTask<Boolean>> calls = new ArrayList<>();
+    BooleanSupplier failsOnce = () -> checks.incrementAndGet() > 1;
+    BooleanSupplier earlier =
+        () -> {
+          for (int i = 0; i < 3; i++) {
+            calls.add(
+                new FutureTask<>(() -> ParallelCall.run(UNTIMED, () -> shared.passes(failsOnce))));
+            awaitQueued(Thread.ofPlatform().start(calls.getLast()));
+          }
+          return true;
+        };
+    ParallelCall.run(UNTIMED, () -> shared.passes(earlier));
+    assertThat(calls).extracting(call -> call.get()).containsExactly(false, true, true);
+    assertThat(checks).hasValue(2);
   }
 
   @Test
@@ -106,6 +128,10 @@ class ContentionTest {
         return catchThrowable(pool::getConnection);
       }
     }
+  }
+
+  private static void awaitQueued(Thread thread) {
+    Await.until("the thread waits", () -> LockSupport.getBlocker(thread) instanceof Condition);
   }
 
   private static void fail(CallThrottle throttle, Exception failure) throws Exception {
