@@ -22,6 +22,11 @@ public final class CommandTurn implements AutoCloseable {
    */
   private record Key(EventLog log, String name) {}
 
+  /** A log for one decision, which takes turns with the other decisions on the underlying log. */
+  public interface Wrapper {
+    EventLog log();
+  }
+
   /** Invariant: {@code commands > 0}. */
   private record Contenders(Gate gate, int commands) {}
 
@@ -32,7 +37,7 @@ public final class CommandTurn implements AutoCloseable {
   private final List<Permit> held = new ArrayList<>();
 
   public CommandTurn(EventLog log, Selection scope) {
-    this.log = log;
+    this.log = log instanceof Wrapper wrapper ? wrapper.log() : log;
     this.scope = scope;
   }
 
@@ -41,19 +46,21 @@ public final class CommandTurn implements AutoCloseable {
    * decides.
    */
   public boolean isNeeded() {
-    return held.isEmpty()
-        && !CONTENDED.isEmpty()
-        && ParallelCall.current() != null
-        && keys().stream().anyMatch(CONTENDED::containsKey);
+    return held.isEmpty() && isContended() && ParallelCall.current() != null;
+  }
+
+  private boolean isContended() {
+    return !CONTENDED.isEmpty() && keys().stream().anyMatch(CONTENDED::containsKey);
   }
 
   /**
-   * Waits for the turn. Returns false if the command already has it, or is not part of a parallel
-   * call.
+   * Waits for the turn, and returns false if the command already has it or needs none. A command
+   * outside a parallel call starts no queue. It takes the next turn in an existing queue, whose
+   * commands would leave it no gap.
    */
   public boolean take() {
     ParallelCall call = ParallelCall.current();
-    if (call == null || !held.isEmpty()) {
+    if (!held.isEmpty() || (call == null && !isContended())) {
       return false;
     }
     for (Key key : keys()) {
@@ -63,7 +70,7 @@ public final class CommandTurn implements AutoCloseable {
               new Contenders(new Gate(1, VALIDITY), 1),
               (known, unused) -> new Contenders(known.gate(), known.commands() + 1));
       held.add(() -> leave(key));
-      held.add(call.enter(contenders.gate()));
+      held.add(call == null ? contenders.gate().enterUrgently() : call.enter(contenders.gate()));
     }
     return true;
   }

@@ -8,6 +8,7 @@ import java.util.SequencedSet;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A fair semaphore whose permits expire. The application's code runs under a permit, so without
@@ -22,10 +23,15 @@ final class Gate {
 
   private final SequencedSet<Issued> issued = new LinkedHashSet<>();
   private final Deque<Condition> waiters = new ArrayDeque<>();
+  private final Deque<Condition> urgent = new ArrayDeque<>();
   private int permits;
 
   private final class Issued implements Permit {
     final long expiryNanos = System.nanoTime() + validityNanos;
+
+    long remainingNanos() {
+      return expiryNanos - System.nanoTime();
+    }
 
     @Override
     public void close() {
@@ -40,17 +46,28 @@ final class Gate {
 
   /** Waits for a permit. An interrupt ends the wait with {@link Permit#NONE}, and stays set. */
   Permit enter() {
+    return enter(waiters);
+  }
+
+  /** Like {@link #enter()}, but passes the threads that wait in that method. */
+  Permit enterUrgently() {
+    return enter(urgent);
+  }
+
+  private @Nullable Condition next() {
+    return urgent.isEmpty() ? waiters.peek() : urgent.peek();
+  }
+
+  private Permit enter(Deque<Condition> queue) {
     Condition own = lock.newCondition();
     lock.lock();
     try {
-      waiters.add(own);
-      while (!own.equals(waiters.peek())) {
-        own.await();
-      }
-      while (issued.size() >= permits) {
-        long remainingNanos = issued.getFirst().expiryNanos - System.nanoTime();
-        if (remainingNanos > 0) {
-          var unused = own.awaitNanos(remainingNanos);
+      queue.add(own);
+      while (!own.equals(next()) || issued.size() >= permits) {
+        if (!own.equals(next())) {
+          own.await();
+        } else if (issued.getFirst().remainingNanos() > 0) {
+          var unused = own.awaitNanos(issued.getFirst().remainingNanos());
         } else {
           issued.removeFirst();
         }
@@ -62,7 +79,7 @@ final class Gate {
       Thread.currentThread().interrupt();
       return Permit.NONE;
     } finally {
-      change(() -> waiters.remove(own));
+      change(() -> queue.remove(own));
       lock.unlock();
     }
   }
@@ -75,8 +92,9 @@ final class Gate {
     lock.lock();
     try {
       action.run();
-      if (!waiters.isEmpty()) {
-        waiters.element().signal();
+      Condition next = next();
+      if (next != null) {
+        next.signal();
       }
     } finally {
       lock.unlock();

@@ -76,6 +76,25 @@ class ContentionTest {
   }
 
   @Test
+  void anUrgentThreadPassesTheQueue() {
+    var gate = new Gate(1, Duration.ofDays(1));
+    List<Boolean> admitted = new CopyOnWriteArrayList<>();
+    try (Permit unusedFirst = gate.enter()) {
+      for (boolean isUrgent : List.of(false, true)) {
+        awaitQueued(
+            Thread.ofPlatform()
+                .start(() -> {
+                  try (Permit unused = isUrgent ? gate.enterUrgently() : gate.enter()) {
+                    admitted.add(isUrgent);
+                  }
+                }));
+      }
+    }
+    Await.until("both are admitted", () -> admitted.size() == 2);
+    assertThat(admitted).containsExactly(true, false);
+  }
+
+  @Test
   void aPermitThatIsNeverClosedExpires() {
     var gate = new Gate(1, Duration.ofMillis(1));
     gate.enter();
