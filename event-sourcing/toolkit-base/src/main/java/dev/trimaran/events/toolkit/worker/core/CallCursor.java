@@ -98,7 +98,8 @@ final class CallCursor extends Cursor {
     window.drive();
     if (!needsRewind()) {
       boolean needsInput = admitAll();
-      if (mayRead() && (needsInput || isReadAheadDue())) {
+      // Admitting the last unfinished call ends the recovery, and the rewind must precede any read.
+      if (!needsRewind() && mayRead() && (needsInput || isReadAheadDue())) {
         readOn();
       }
     }
