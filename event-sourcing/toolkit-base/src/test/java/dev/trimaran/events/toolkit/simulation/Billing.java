@@ -17,7 +17,11 @@ import org.jspecify.annotations.Nullable;
 final class Billing {
   static final String FINE = "fine";
   static final String REFUSED = "!";
+  static final String SHARED_STREAM = "notes-all";
   private static final String SECOND = "+";
+
+  /** A deadline that cancels the fine. Its name precedes the fine's, but its instant is later. */
+  private static final String AMNESTY = "amnesty";
 
   /**
    * The command.
@@ -97,6 +101,9 @@ final class Billing {
   }
 
   private List<Action> decide(Input<Shop.Event> input, Case state) {
+    if (input instanceof Input.Expired<Shop.Event> expired && expired.deadline().equals(AMNESTY)) {
+      return List.of(new Action.Cancel(FINE));
+    }
     Note note =
         switch (input) {
           case Input.Happened<Shop.Event>(var event) -> {
@@ -111,8 +118,11 @@ final class Billing {
         };
     world.processes.deciding(note, instance.job());
     userCode(note, input + " in " + state);
+    var secondNote = new Note(note.order(), note.name() + SECOND, state.sent(), state.email());
     Action second =
-        new Note(note.order(), note.name() + SECOND, state.sent(), state.email()).send();
+        world.has(Fault.SHARED_STREAM) && state.email().isEmpty()
+            ? new Action.Send(SHARED_STREAM, secondNote)
+            : secondNote.send();
     if (!(input instanceof Input.Happened<Shop.Event>(var event))) {
       return input instanceof Input.Expired<Shop.Event>
           ? List.of(note.send(), second)
@@ -123,7 +133,12 @@ final class Billing {
           List.of(
               note.send(),
               new Action.Remember(new Bill(billed.number(), Erasures.address(billed.order()))),
-              new Action.Remind(FINE, Duration.ofMillis(Shop.PAYMENT_MS)));
+              billed.instant() == null
+                  ? new Action.Remind(FINE, Duration.ofMillis(Shop.PAYMENT_MS))
+                  : Action.Remind.at(FINE, billed.instant()),
+              billed.instant() == null
+                  ? new Action.Cancel(AMNESTY)
+                  : Action.Remind.at(AMNESTY, billed.instant().plusMillis(1)));
       case Shop.Paid paid -> List.of(note.send(), second, new Action.Cancel(FINE));
       case Shop.Waived waived -> List.of(note.send(), new Action.Cancel(FINE));
       case Shop.Signed signed ->
@@ -163,7 +178,7 @@ final class Billing {
   private void userCode(Note note, String data) {
     long beganMs = world.nowMs;
     world.operator.failedCalls.add(note);
-    instance.userCode(note.order(), data);
+    instance.userCode(note.order(), note.input(), data);
     if (world.nowMs - beganMs < world.callTimeout.toMillis()) {
       world.operator.failedCalls.remove(note);
     }

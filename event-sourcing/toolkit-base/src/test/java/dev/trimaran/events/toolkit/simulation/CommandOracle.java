@@ -1,5 +1,6 @@
 package dev.trimaran.events.toolkit.simulation;
 
+import dev.trimaran.events.toolkit.context.Metadata;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.process.ProcessListener;
 import java.util.ArrayList;
@@ -56,6 +57,9 @@ final class CommandOracle implements ProcessListener {
           !had(note, Billing.Outcome.WITHOUT_EVENTS) && !reported.contains(note.name()),
           repeated + "without a fault");
     }
+    if (had(note, Billing.Outcome.WITHOUT_EVENTS)) {
+      world.parallel.repeated(Shop.Kind.PROCESS, note.toString());
+    }
     StoredStep own = null;
     for (StoredStep step : StoredStep.of(world.log, note.order())) {
       if (step.commands().contains(note)) {
@@ -84,9 +88,10 @@ final class CommandOracle implements ProcessListener {
   }
 
   void check(String order) {
-    List<String> notes = accepted("notes-" + order);
+    List<String> notes = accepted("notes-" + order, order);
     List<String> accepted = new ArrayList<>(notes);
-    accepted.addAll(accepted("mails-" + order));
+    accepted.addAll(accepted("mails-" + order, order));
+    accepted.addAll(accepted(Billing.SHARED_STREAM, order));
     world.require(
         Set.copyOf(accepted).size() == accepted.size(),
         "rule 9: a command has written its events twice: " + accepted);
@@ -138,11 +143,17 @@ final class CommandOracle implements ProcessListener {
     }
   }
 
-  private List<String> accepted(String stream) {
+  private List<String> accepted(String stream, String order) {
     List<String> names = new ArrayList<>();
     for (RecordedEvent event : world.log.written(stream)) {
       var noted = (Billing.Noted) Release.decode(event);
-      names.add(noted.note().name());
+      if (noted.note().order().equals(order)) {
+        names.add(noted.note().name());
+      }
+      world.require(
+          noted.note().name().startsWith("clerk")
+              || Metadata.of(event).equals(Shop.metadata(noted.note().input())),
+          "the event of command " + noted.note().name() + " has " + Metadata.of(event));
       // Erased events do not count toward the state.
       world.require(
           noted.count() == event.revision() || noted.note().subject() != null,

@@ -3,8 +3,10 @@ package dev.trimaran.events.toolkit.simulation;
 import dev.trimaran.events.toolkit.EventStore;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Writes the events of four orders at a time, and changes the streams that commands decide on. */
 final class Customers {
@@ -18,7 +20,47 @@ final class Customers {
   }
 
   void write() {
-    String order = world.pick(world.random.nextInt(8) == 0 ? orders : open);
+    write(world.pick(world.random.nextInt(8) == 0 ? orders : open));
+  }
+
+  /** Writes to more orders than a worker can call at once, and several times to some of them. */
+  void writeBurst() {
+    while (orders.size() <= Simulation.MAX_CONCURRENCY) {
+      newOrder();
+    }
+    for (int i = 4 + world.random.nextInt(12); i > 0; i--) {
+      write(world.pick(world.random.nextBoolean() ? orders : open));
+    }
+  }
+
+  /** Writes the first event of an order, and returns the order. */
+  String billNewOrder(Instant due) {
+    String order = newOrder();
+    events++;
+    append(new Shop.Billed(order, events, due), Release.FIRST);
+    return order;
+  }
+
+  private String newOrder() {
+    orders.add("o" + orders.size());
+    return orders.getLast();
+  }
+
+  /** Returns an instant that has passed, an instant that may be several tenures away, or null. */
+  private @Nullable Instant anyInstant() {
+    return switch (world.random.nextInt(6)) {
+      case 0 -> world.wall().minusSeconds(60);
+      case 1, 2 ->
+          world
+              .wall()
+              .plusMillis(
+                  world.random.nextLong(
+                      Math.max(0, Simulation.FAULTS_MS - world.nowMs) + Shop.PAYMENT_MS));
+      default -> null;
+    };
+  }
+
+  private void write(String order) {
     if (isDueWithin(order, Instance.MAX_AHEAD_MS)) {
       return;
     }
@@ -35,7 +77,7 @@ final class Customers {
     } else {
       event =
           switch (world.random.nextInt(world.upgraded.containsAll(world.kinds) ? 3 : 2)) {
-            case 0 -> new Shop.Billed(order, events);
+            case 0 -> new Shop.Billed(order, events, anyInstant());
             case 1 -> new Shop.Paid(order, events, release.amount(events));
             default -> new Shop.Waived(order, events);
           };
@@ -56,14 +98,14 @@ final class Customers {
 
   private void append(Shop.Event event, Release release) {
     EventStore.over(world.log.direct, release.events())
+        .withMetadata(() -> Shop.metadata("" + event.number()))
         .append("order-" + event.order(), ExpectedRevision.ANY, List.of(event));
   }
 
   /** Opens another order in place of one whose process ends. */
   void replace(String order) {
     if (open.contains(order)) {
-      orders.add("o" + orders.size());
-      open.set(open.indexOf(order), orders.getLast());
+      open.set(open.indexOf(order), newOrder());
     }
   }
 
@@ -92,8 +134,8 @@ final class Customers {
   private boolean isDueWithin(String order, long durationMs) {
     return world.log.written("order-" + order).stream()
         .filter(event -> event.type().equals("Billed"))
-        .mapToLong(
-            event -> Duration.between(world.wall(), event.created()).toMillis() + Shop.PAYMENT_MS)
+        .map(event -> ((Shop.Billed) Release.decode(event)).due(event.created()))
+        .mapToLong(due -> Duration.between(world.wall(), due).toMillis())
         .anyMatch(remainingMs -> remainingMs > 0 && remainingMs <= durationMs);
   }
 }

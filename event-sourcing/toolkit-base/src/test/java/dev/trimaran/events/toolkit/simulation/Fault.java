@@ -3,6 +3,12 @@ package dev.trimaran.events.toolkit.simulation;
 /** The failures and changes of which each seed enables a subset. */
 enum Fault {
   SLOW_CODE,
+  /** Many calls take a fraction of the lease, so they overlap each other and the checkpoints. */
+  REMOTE_CALLS,
+  /** Many events are written at once. */
+  BURST,
+  /** The commands of different processes conflict in one stream. */
+  SHARED_STREAM,
   THROWING_CODE,
   TIMEOUT,
   /** The function that finds an event's process throws. */
@@ -29,6 +35,11 @@ enum Fault {
   UPCASTER,
   RESET,
   DELETE;
+
+  /** Returns whether a holder can lose its lease without a final checkpoint. */
+  boolean isAbrupt() {
+    return mayCostLease() && this != RESTART && this != ADDED_TYPE && this != UPCASTER;
+  }
 
   boolean mayCostLease() {
     return compareTo(LATENCY) >= 0;

@@ -1,5 +1,7 @@
 package dev.trimaran.events.toolkit.simulation;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.process.HandlerCall;
 import java.util.LinkedHashMap;
@@ -20,8 +22,14 @@ final class HandlerOracle {
   }
 
   void handled(Shop.Event event, HandlerCall call, Instance.Job job) {
+    // FORMATS.md defines the key without the concurrency.
+    String source = call.recorded().id() + " handler shop " + call.recorded().position() + " 0";
+    world.require(
+        call.idempotencyKey().equals(UUID.nameUUIDFromBytes(source.getBytes(UTF_8))),
+        "rule 15: the idempotency key depends on more than the event");
     UUID earlier = keys.putIfAbsent("" + event.number(), call.idempotencyKey());
     if (earlier != null) {
+      world.parallel.repeated(Shop.Kind.HANDLER, event.toString());
       world.require(earlier.equals(call.idempotencyKey()), "the idempotency key has changed");
       world.require(
           world.mayLoseLease() || world.has(Fault.TIMEOUT), "a call was repeated without a fault");
@@ -51,7 +59,7 @@ final class HandlerOracle {
   }
 
   /** The state is written in the same append as the checkpoint, if it has changed. */
-  private boolean hasBacklog(String stream, long checkpoint) {
+  boolean hasBacklog(String stream, long checkpoint) {
     return world.log.written("handler:shop:state").reversed().stream()
         .filter(state -> state.position() <= checkpoint + 1)
         .limit(1)

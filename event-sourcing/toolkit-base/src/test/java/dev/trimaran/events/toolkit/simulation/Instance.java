@@ -1,5 +1,6 @@
 package dev.trimaran.events.toolkit.simulation;
 
+import dev.trimaran.events.toolkit.context.Metadata;
 import dev.trimaran.events.toolkit.status.WorkerException;
 import dev.trimaran.events.toolkit.worker.Worker;
 import dev.trimaran.events.toolkit.worker.WorkerClock;
@@ -11,6 +12,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** One start of one worker, with its own clocks. */
 final class Instance {
@@ -26,9 +28,21 @@ final class Instance {
    */
   record Job(Worker.Job work, long beganMs, long logEnd, long lease, int losses) {}
 
+  private final class StartedJob {
+    final Job job;
+    final Coroutine code;
+    long wakeMs;
+
+    StartedJob(Job job) {
+      this.job = job;
+      code = new Coroutine(() -> world.guard("the worker", () -> job.work().run(0)));
+    }
+  }
+
   final String name;
   final Shop.Kind kind;
   final Release release;
+  final int concurrency;
   final WorkerClock clock;
   final Worker worker;
   boolean isCrashed;
@@ -37,46 +51,131 @@ final class Instance {
   private final Simulation world;
   private final Set<String> running = new HashSet<>();
   private final List<Job> jobs = new ArrayList<>();
-  private final Deque<Job> nestedJobs = new ArrayDeque<>();
-  private int pauses;
+  private final List<StartedJob> started = new ArrayList<>();
+
+  /**
+   * A projection's jobs would block while they wait for each other's pages and turns. They
+   * therefore share the simulation's thread, and a slow job runs the rest of the world from within
+   * itself.
+   */
+  private final Deque<Job> nested = new ArrayDeque<>();
+
+  private @Nullable StartedJob current;
+  private long pausedUntilMs;
 
   Instance(Simulation world, Shop.Kind kind, Release release) {
     this.world = world;
     this.kind = kind;
     this.release = release;
     name = kind + "#" + world.nextIncarnation();
-    world.trace(() -> name + " starts with " + release);
+    concurrency = kind == Shop.Kind.PROJECTION ? 1 : 1 + world.random.nextInt(world.maxConcurrency);
+    world.trace(() -> name + " starts with " + release + " and a concurrency of " + concurrency);
     long skewMs = world.injects(Fault.SKEW, 2) ? MAX_AHEAD_MS - world.random.nextInt(3) * 700L : 0;
     long originMs = world.random.nextInt(1_000_000);
     clock = new WorkerClock(() -> originMs + world.nowMs, () -> world.wall().plusMillis(skewMs));
     worker = Shop.newWorker(this, world);
   }
 
-  /** Runs some of the ready jobs in random order. The log is followed at most once. */
+  /**
+   * Starts some of the ready jobs, and interleaves them with the suspended jobs in random order.
+   */
   void step() {
-    if (pauses > 0 || isCrashed) {
-      return;
+    if (!isPaused() && !isCrashed) {
+      worker.tick();
     }
-    worker.tick();
-    for (int i = 0; i < 12 && !isCrashed; i++) {
-      for (Worker.Job job = worker.take(i == 0); job != null; job = worker.take(i == 0)) {
-        jobs.add(new Job(job, world.nowMs, world.log.end(), lease, world.log.losses));
+    boolean isEager = world.parallel.isProbing(this);
+    int starts = isEager ? 40 : 10 + 2 * concurrency;
+    int reads = isEager ? 24 : 1 + world.random.nextInt(Math.min(concurrency, 3));
+    while (!isPaused()) {
+      boolean mayStart = starts > 0 && !isCrashed;
+      if (mayStart) {
+        reads -= takeJobs(reads > 0);
       }
-      var unused = Thread.interrupted(); // All simulated threads share this flag.
-      if (!jobs.isEmpty()) {
-        nestedJobs.push(jobs.remove(world.random.nextInt(jobs.size())));
-        try {
-          job().work().run(0);
-        } finally {
-          nestedJobs.pop();
-        }
+      List<StartedJob> awake =
+          started.stream().filter(each -> isCrashed || each.wakeMs <= world.nowMs).toList();
+      int choices = awake.size() + (mayStart ? jobs.size() : 0);
+      if (choices == 0) {
+        return;
+      }
+      int choice = world.random.nextInt(choices);
+      if (choice < awake.size()) {
+        resume(awake.get(choice));
+      } else {
+        starts--;
+        start(jobs.remove(choice - awake.size()));
       }
     }
   }
 
+  /** Returns how many of the jobs follow the log. */
+  private int takeJobs(boolean followsLog) {
+    int reads = 0;
+    for (Worker.Job job = worker.take(followsLog); job != null; job = worker.take(followsLog)) {
+      jobs.add(new Job(job, world.nowMs, world.log.end(), lease, world.log.losses));
+      if (job.followsLog()) {
+        reads++;
+      }
+    }
+    return reads;
+  }
+
+  private void start(Job job) {
+    if (kind != Shop.Kind.PROJECTION) {
+      started.add(new StartedJob(job));
+      resume(started.getLast());
+      return;
+    }
+    var unused = Thread.interrupted(); // All nested jobs share this flag.
+    nested.push(job);
+    try {
+      job.work().run(0);
+    } finally {
+      nested.pop();
+    }
+  }
+
+  private void resume(StartedJob job) {
+    var unused = Thread.interrupted(); // A nested job can leave this flag.
+    current = job;
+    job.code.resume();
+    current = null;
+    if (job.code.isDone()) {
+      started.remove(job);
+    }
+  }
+
+  private boolean isPaused() {
+    return !isCrashed && world.nowMs < pausedUntilMs;
+  }
+
+  boolean hasStartedJobs() {
+    return !started.isEmpty();
+  }
+
   /** Returns the job that is running. */
   Job job() {
-    return nestedJobs.element();
+    return current == null ? nested.element() : current.job;
+  }
+
+  /**
+   * Suspends the running job. With a duration of 0, only this instance's other jobs can run
+   * meanwhile.
+   */
+  void suspendFor(long durationMs) {
+    StartedJob own = current;
+    if (own == null) {
+      Metadata.NONE.call(() -> {
+        world.runFor(durationMs);
+        return this;
+      });
+      return;
+    }
+    own.wakeMs = world.nowMs + durationMs;
+    own.code.suspend();
+  }
+
+  private boolean canSuspend() {
+    return current != null || world.canNest();
   }
 
   void close() {
@@ -94,17 +193,21 @@ final class Instance {
 
   void receive(Shop.Event event) {
     checkForm(event);
-    userCode(event.order(), event.toString());
+    userCode(event.order(), "" + event.number(), event.toString());
   }
 
   /** Precedes and follows each request. */
   void faultPoint() {
-    if (world.canNest() && world.injects(Fault.PAUSE, 400)) {
-      pauses++;
-      world.runFor(world.random.nextLong(3 * Shop.LEASE_MS));
-      pauses--;
-    } else if (world.canNest() && world.injects(Fault.LATENCY, 60)) {
-      world.runFor(1);
+    if (canSuspend() && world.injects(Fault.PAUSE, 400)) {
+      pausedUntilMs = world.nowMs + world.random.nextLong(3 * Shop.LEASE_MS);
+      suspendFor(pausedUntilMs - world.nowMs);
+    } else if (canSuspend() && world.injects(Fault.LATENCY, 60)) {
+      suspendFor(1);
+    } else if (kind != Shop.Kind.PROJECTION
+        && started.size() + jobs.size() > 1
+        && world.random.nextInt(3) == 0) {
+
+      suspendFor(0);
     }
     isCrashed |= world.injects(Fault.CRASH, 300);
     if (isCrashed) {
@@ -114,19 +217,28 @@ final class Instance {
   }
 
   /** Stands for the application's code, which may be slow, or throw and quote its data. */
-  void userCode(String order, String data) {
+  void userCode(String order, String input, String data) {
     world.calls++;
+    world.require(
+        Metadata.current().equals(Shop.metadata(input)),
+        "a " + kind + " has " + Metadata.current() + " for the input " + input);
     world.trace(() -> name + " calls " + data);
     world.erasures.delivered(order, data, this);
     world.require(
         running.add(order) || world.mayLoseLease(),
         "two calls for " + order + " overlap in a " + kind);
+    ParallelOracle.Call call = world.parallel.began(this, order, input);
     try {
       faultPoint();
-      if (world.canNest() && world.injects(Fault.SLOW_CODE, 25)) {
+      if (canSuspend() && world.injects(Fault.SLOW_CODE, 25)) {
         beSlow(order);
+      } else if (kind != Shop.Kind.PROJECTION && world.injects(Fault.REMOTE_CALLS, 2)) {
+        suspendFor(world.random.nextInt(200));
+      } else if (world.parallel.isProbe(call)) {
+        suspendFor(ParallelOracle.PROBE_MS);
       }
       faultPoint();
+      call.isAbandoned = Thread.currentThread().isInterrupted();
       if (world.injects(Fault.THROWING_CODE, 8)) {
         world.trace(() -> name + " throws");
         Thread.currentThread().interrupt();
@@ -137,12 +249,13 @@ final class Instance {
       }
     } finally {
       running.remove(order);
+      world.parallel.ended(call);
     }
   }
 
   private void beSlow(String order) {
     long durationMs = world.random.nextLong(3 * Shop.LEASE_MS);
-    world.runFor(durationMs);
+    suspendFor(durationMs);
     if (durationMs > Shop.LEASE_MS && !world.mayLoseLease() && !world.has(Fault.TIMEOUT)) {
       worker.tick();
       boolean isReported =

@@ -7,6 +7,7 @@ import dev.trimaran.events.toolkit.process.WorkerStatus;
 import dev.trimaran.events.toolkit.projection.ProjectionException;
 import dev.trimaran.events.toolkit.projection.Projector;
 import dev.trimaran.events.toolkit.serialization.SerializationException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -116,13 +117,23 @@ final class Operator {
   boolean followReports() {
     boolean hasActed = resetStoppedProjection();
     for (Shop.Kind kind : world.kinds) {
-      for (Stuck stuck : stuck(kind)) {
+      List<Stuck> all = stuck(kind);
+      if (all.size() > 1
+          && all.stream().noneMatch(Operator::isUnreadable)
+          && world.random.nextBoolean()) {
+        world.trace(() -> "the operator retries all of " + all + " in the " + kind);
+        List<Stuck> retried = admin(kind).retryAll(Shop.NAME);
+        world.require(
+            retried.size() == all.size(), "retryAll covers " + retried + " instead of " + all);
+        hasActed = true;
+        continue;
+      }
+      for (Stuck stuck : all) {
         // A deployment needs no operator (rule 11), but must tolerate an impatient one.
-        boolean isUnreadable =
-            stuck.reason().contains(SerializationException.class.getSimpleName());
+
         if (world.injects(Fault.SKIP, 3)) {
           skip(kind, stuck);
-        } else if (!isUnreadable || world.injects(Fault.UPCASTER, 4)) {
+        } else if (!isUnreadable(stuck) || world.injects(Fault.UPCASTER, 4)) {
           world.trace(() -> "the operator retries " + stuck + " in the " + kind);
           admin(kind).retry(Shop.NAME, stuck.key());
           hasActed = true;
@@ -130,6 +141,16 @@ final class Operator {
       }
     }
     return hasActed;
+  }
+
+  private static boolean isUnreadable(Stuck stuck) {
+    return stuck.reason().contains(SerializationException.class.getSimpleName());
+  }
+
+  /** Checks that the idle process manager lists no deadline, because all have expired. */
+  void checkNothingRemains() {
+    var pending = admin(Shop.Kind.PROCESS).deadlines(Shop.NAME, Instant.MAX, 10);
+    world.require(pending.isEmpty(), "the idle process manager lists the deadlines " + pending);
   }
 
   List<Stuck> stuck(Shop.Kind kind) {

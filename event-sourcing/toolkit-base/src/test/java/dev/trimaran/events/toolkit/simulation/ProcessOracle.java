@@ -89,10 +89,7 @@ final class ProcessOracle {
         due = Instant.MAX;
       }
       if (delivered.contains(input) && !(event instanceof Shop.Signed)) {
-        due =
-            event instanceof Shop.Billed
-                ? recorded.created().plusMillis(Shop.PAYMENT_MS)
-                : Instant.MAX;
+        due = event instanceof Shop.Billed billed ? billed.due(recorded.created()) : Instant.MAX;
         fine = Billing.FINE + input;
       }
     }

@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit.simulation;
 
 import dev.trimaran.events.toolkit.EventStore;
+import dev.trimaran.events.toolkit.context.Metadata;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.process.LogWorkers;
 import dev.trimaran.events.toolkit.projection.Options;
@@ -12,8 +13,10 @@ import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.subscription.Backoff;
 import dev.trimaran.events.toolkit.worker.Worker;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The simulated application. Each event has a unique number, and each order has a stream. */
 final class Shop {
@@ -30,8 +33,15 @@ final class Shop {
     int number();
   }
 
-  /** Sets the order's deadline. */
-  record Billed(String order, int number) implements Event {}
+  /** Sets the order's deadline: at the instant if there is one, and otherwise after a delay. */
+  record Billed(String order, int number, @Nullable Instant instant) implements Event {
+    Instant due(Instant recorded) {
+      if (instant == null) {
+        return recorded.plusMillis(PAYMENT_MS);
+      }
+      return instant.isBefore(recorded) ? recorded : instant;
+    }
+  }
 
   /** Cancels the deadline. The amount in euros equals the number. */
   record Paid(String order, int number, int amount) implements Event {}
@@ -53,6 +63,12 @@ final class Shop {
 
   private Shop() {}
 
+  /** Returns the metadata of an event, or of the fine for a bill. Every fourth event has none. */
+  static Metadata metadata(String input) {
+    int number = Integer.parseInt(input.replace(Billing.FINE, ""));
+    return number % 4 == 0 ? Metadata.NONE : Metadata.NONE.with("user", "u" + number);
+  }
+
   static Worker newWorker(Instance instance, Simulation world) {
     List<Class<? extends Event>> types =
         new ArrayList<>(List.of(Billed.class, Paid.class, Signed.class, Closed.class));
@@ -67,6 +83,7 @@ final class Shop {
         var handler =
             EventStore.over(log, events)
                 .handler(NAME)
+                .concurrency(instance.concurrency)
                 .lease(lease)
                 .callTimeout(world.callTimeout)
                 .retrying(new Backoff(Duration.ofMillis(100), lease.multipliedBy(2), 5));
@@ -81,7 +98,12 @@ final class Shop {
       }
       case PROCESS -> {
         var billing = new Billing(instance, world);
-        var definition = billing.definition().lease(lease).callTimeout(world.callTimeout);
+        var definition =
+            billing
+                .definition()
+                .concurrency(instance.concurrency)
+                .lease(lease)
+                .callTimeout(world.callTimeout);
         for (var type : types) {
           definition = definition.follows(type, billing::route);
         }

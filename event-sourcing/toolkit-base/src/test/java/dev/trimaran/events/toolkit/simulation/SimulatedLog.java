@@ -178,6 +178,7 @@ final class SimulatedLog {
     for (RecordedEvent event : List.copyOf(written.subList(before, written.size()))) {
       if (event.type().equals("ProcessProgress")) {
         instance.lease = event.position();
+        world.parallel.checkpointed(instance, event);
       }
       world.erasures.written(event, instance.job());
     }
@@ -218,12 +219,11 @@ final class SimulatedLog {
     if (instance.kind == Shop.Kind.PROCESS
         && result instanceof Page page
         && page.next() >= end()
-        && world.canNest()
         && world.injects(Fault.LATENCY, instance.job().work().followsLog() ? 5 : 30)) {
       if (instance.job().work().followsLog()) {
         world.customers.payUrgentBill();
       }
-      world.runFor(world.random.nextLong(Shop.LEASE_MS));
+      instance.suspendFor(world.random.nextLong(Shop.LEASE_MS));
     }
     instance.faultPoint();
     if (world.injects(Fault.LOST_REPLY, 40)) {

@@ -19,7 +19,8 @@ import java.util.function.Supplier;
 final class Simulation implements AutoCloseable {
   private static final boolean TRACES = Boolean.getBoolean("sim.trace");
   private static final Instant START = Instant.parse("2030-01-01T00:00:00Z");
-  private static final long FAULTS_MS = 12_000;
+  static final long FAULTS_MS = 12_000;
+  static final int MAX_CONCURRENCY = 8;
   private static final long MAX_RECOVERY_MS = 60_000;
 
   final SplittableRandom random;
@@ -31,10 +32,12 @@ final class Simulation implements AutoCloseable {
   final HandlerOracle handler = new HandlerOracle(this);
   final ProcessOracle processes = new ProcessOracle(this);
   final CommandOracle commands = new CommandOracle(this);
+  final ParallelOracle parallel = new ParallelOracle(this);
   final List<Shop.Kind> kinds = new ArrayList<>(List.of(Shop.Kind.HANDLER, Shop.Kind.PROCESS));
   final Release latest;
   final Duration callTimeout;
   final int partitions;
+  final int maxConcurrency;
   final boolean usesSql;
   long nowMs;
 
@@ -44,21 +47,28 @@ final class Simulation implements AutoCloseable {
   private final Set<Fault> faults = EnumSet.noneOf(Fault.class);
   private final List<Instance> instances = new ArrayList<>();
 
+  /** The replaced instances whose abandoned jobs still run. */
+  private final List<Instance> retired = new ArrayList<>();
+
   /** The kinds of which an instance that follows the added type has started. */
   final Set<Shop.Kind> upgraded = EnumSet.noneOf(Shop.Kind.class);
 
   private final Accounts accounts = new Accounts(this);
   private final Set<String> violations = new LinkedHashSet<>();
   private boolean isFaulty = true;
+
   private int depth;
   private int incarnations;
 
   Simulation(long seed) {
     random = new SplittableRandom(seed);
-    boolean isCalm = random.nextInt(4) == 0;
+    boolean isCalm = random.nextInt(6) == 0;
+    boolean isGraceful = random.nextInt(4) == 0;
     int oneIn = 2 + random.nextInt(2);
     for (Fault fault : Fault.values()) {
-      if (random.nextInt(oneIn) == 0 && !(isCalm && fault.mayCostLease())) {
+      if (random.nextInt(oneIn) == 0
+          && !(isCalm && fault.mayCostLease())
+          && !(isGraceful && fault.isAbrupt())) {
         faults.add(fault);
       }
     }
@@ -67,6 +77,7 @@ final class Simulation implements AutoCloseable {
     }
     callTimeout = has(Fault.TIMEOUT) ? Duration.ofMillis(Shop.LEASE_MS / 2) : Timeouts.MAX;
     partitions = 1 + random.nextInt(2);
+    maxConcurrency = pick(List.of(1, 3, MAX_CONCURRENCY, MAX_CONCURRENCY));
     usesSql = random.nextInt(4) == 0;
     latest = new Release(has(Fault.ADDED_TYPE), has(Fault.UPCASTER));
     // The database is the most expensive part, so most seeds omit it.
@@ -124,6 +135,10 @@ final class Simulation implements AutoCloseable {
     return depth < 3;
   }
 
+  boolean stopsGracefully() {
+    return faults.stream().noneMatch(Fault::isAbrupt);
+  }
+
   /** Returns the violations. */
   List<String> run() throws SQLException {
     for (Shop.Kind kind : kinds) {
@@ -133,6 +148,16 @@ final class Simulation implements AutoCloseable {
     }
     runFor(FAULTS_MS);
     isFaulty = false;
+    recover();
+    if (maxConcurrency > 1 && random.nextInt(3) == 0) {
+      parallel.probe();
+      recover();
+    }
+    check();
+    return violations.stream().map(violation -> violation + " under " + faults).toList();
+  }
+
+  private void recover() {
 
     long endMs = nowMs + MAX_RECOVERY_MS;
     int quietLeases = 0;
@@ -150,8 +175,6 @@ final class Simulation implements AutoCloseable {
           .failure()
           .ifPresent(failure -> require(false, "a " + instance.kind + " still fails: " + failure));
     }
-    check();
-    return violations.stream().map(violation -> violation + " under " + faults).toList();
   }
 
   private void check() throws SQLException {
@@ -170,6 +193,8 @@ final class Simulation implements AutoCloseable {
       }
     }
     erasures.check();
+    parallel.check();
+    operator.checkNothingRemains();
   }
 
   /** The older instances keep running, so one newer instance of each kind must take over. */
@@ -185,6 +210,7 @@ final class Simulation implements AutoCloseable {
 
   void runFor(long durationMs) {
     depth++;
+
     for (long endMs = nowMs + durationMs; nowMs < endMs; ) {
       nowMs += 1 + random.nextInt(150);
       if (nowMs < FAULTS_MS) {
@@ -194,6 +220,8 @@ final class Simulation implements AutoCloseable {
       for (int i = 0; i < instances.size(); i++) {
         step((first + i) % instances.size());
       }
+      List.copyOf(retired).forEach(Instance::step);
+      retired.removeIf(instance -> !instance.hasStartedJobs());
     }
     var unused = Thread.interrupted();
     depth--;
@@ -208,6 +236,7 @@ final class Simulation implements AutoCloseable {
           !hasStopped || log.losses > 0 || instance.isDeleted,
           "a " + instance.kind + " has stopped without a reason");
       if (random.nextInt(6) == 0 || !isFaulty) {
+        retired.add(instance);
         instances.set(
             index, new Instance(this, instance.kind, isFaulty ? anyRelease() : Release.FIRST));
       }
@@ -222,11 +251,11 @@ final class Simulation implements AutoCloseable {
     guard("the worker", instance::step);
   }
 
-  private void guard(String actor, Runnable action) {
+  void guard(String actor, Runnable action) {
     try {
       action.run();
     } catch (RuntimeException | AssertionError e) {
-      // An enclosing task would take this for the failure of its own call.
+
       require(false, actor + " threw " + e + " at " + List.of(e.getStackTrace()).subList(0, 4));
     }
   }
@@ -235,6 +264,9 @@ final class Simulation implements AutoCloseable {
     // The writers pause at times, so that the leases lapse.
     while (nowMs / 2_000 % 3 != 2 && random.nextInt(4) == 0) {
       customers.write();
+    }
+    if (injects(Fault.BURST, 50)) {
+      customers.writeBurst();
     }
     if (injects(Fault.OUTAGE, 80)) {
       log.downUntilMs = nowMs + random.nextLong(2 * Shop.LEASE_MS);
@@ -266,6 +298,12 @@ final class Simulation implements AutoCloseable {
 
   @Override
   public void close() throws SQLException {
+    // A crash ends the threads of the suspended jobs.
+    retired.addAll(instances);
+    for (Instance instance : retired) {
+      instance.isCrashed = true;
+      instance.step();
+    }
     database.close();
   }
 }

@@ -6,6 +6,7 @@ import dev.trimaran.testsupport.Seeds;
 import dev.trimaran.testsupport.Soak;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +30,10 @@ class WorkerSimulationTest {
           Soak.size(25, 2_000),
           seed -> {
             try (var simulation = new Simulation(seed)) {
-              List<String> violations = simulation.run();
+              // A switch between virtual threads needs no system call.
+              var run = new FutureTask<>(simulation::run);
+              Thread.startVirtualThread(run);
+              List<String> violations = run.get();
               if (!Boolean.getBoolean("sim.keepGoing")) {
                 assertThat(violations).isEmpty();
               } else if (!violations.isEmpty()) {

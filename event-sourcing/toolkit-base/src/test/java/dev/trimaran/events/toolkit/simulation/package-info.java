@@ -1,7 +1,7 @@
 /**
- * Runs the production workers of all three kinds on one thread, in virtual time, with a log in
- * memory and read models in H2. A call that is slow or paused runs the rest of the world from
- * within itself, so a fault can occur between any two requests of a task.
+ * Runs the production workers of all three kinds in virtual time, with a log in memory and read
+ * models in H2. Each job can be suspended at any request and in the
+ * application's code, so faults, other calls and checkpoints occur between any two requests.
  *
  * <p>{@code Shop}, {@code Billing} and {@code Accounts} are the application, which {@code
  * Customers} and {@code Operator} use. The oracles and {@code Erasures} check the rules of
