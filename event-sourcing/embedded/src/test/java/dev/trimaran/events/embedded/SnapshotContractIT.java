@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.zaxxer.hikari.HikariDataSource;
 import dev.trimaran.events.toolkit.EventStore;
 import dev.trimaran.events.toolkit.decider.Decider;
 import dev.trimaran.events.toolkit.log.Append;
@@ -26,26 +25,25 @@ import dev.trimaran.events.toolkit.snapshot.SnapshotStore;
 import dev.trimaran.events.toolkit.snapshot.Snapshots;
 import dev.trimaran.events.toolkit.snapshot.UnusableSnapshot.Reason;
 import dev.trimaran.events.toolkit.snapshot.UnusableSnapshotException;
-import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.testsupport.Await;
-import dev.trimaran.testsupport.PostgresServer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Snapshots give the state that the events would give, or the read fails, on every kind of log. */
+@SuppressWarnings("NullAway.Init") // JUnit calls start first.
 @ParameterizedClass
-@ValueSource(strings = {"memory", "embedded", "postgres"})
+@EnumSource(
+    value = LogKind.class,
+    names = {"MEMORY", "EMBEDDED", "POSTGRES"})
 class SnapshotContractIT {
   record Paid(long amount) {}
 
@@ -71,10 +69,8 @@ class SnapshotContractIT {
                   ? Optional.of(new Sum(100 * old.as(Sum.class).amount()))
                   : Optional.empty());
 
-  private static PostgresServer server;
-  private static HikariDataSource pool;
-  private static EmbeddedEvents embedded;
-  private static PostgresEventLog postgres;
+  private static LogFixture fixture;
+  private static EventLog shared;
 
   private final String stream = "account-" + UUID.randomUUID();
   private final JsonEvents euros =
@@ -84,32 +80,19 @@ class SnapshotContractIT {
   private final EventLog log;
   private final EventStore store;
 
-  @BeforeAll
-  static void start(@TempDir Path data, @TempDir Path events) throws Exception {
-    server = PostgresServer.start(data, FreePorts.pick(), "fsync=off");
-    pool = new HikariDataSource();
-    pool.setJdbcUrl(server.url());
-    postgres = PostgresEventLog.open(pool);
-    Path key = Files.writeString(Files.createTempFile(events, "master", ".key"), "ab".repeat(32));
-    embedded = EmbeddedEvents.start(events.resolve("log"), key);
+  @BeforeParameterizedClassInvocation
+  static void start(LogKind kind) throws Exception {
+    fixture = new LogFixture(kind);
+    shared = fixture.newLog();
   }
 
-  @AfterAll
-  static void stop() throws Exception {
-    for (AutoCloseable resource : new AutoCloseable[] {embedded, postgres, pool, server}) {
-      if (resource != null) {
-        resource.close();
-      }
-    }
+  @AfterParameterizedClassInvocation
+  static void stop() {
+    fixture.close();
   }
 
-  SnapshotContractIT(String product) {
-    log =
-        switch (product) {
-          case "memory" -> new MemoryEventLog();
-          case "embedded" -> embedded;
-          default -> postgres;
-        };
+  SnapshotContractIT(LogKind kind) throws Exception {
+    log = kind == LogKind.MEMORY ? fixture.newLog() : shared;
     store = store(euros, SUMS);
     pay(1, 2, 4);
   }
@@ -145,13 +128,7 @@ class SnapshotContractIT {
   }
 
   private void scavenge() {
-    if (log instanceof PostgresEventLog database) {
-      database.scavenge();
-    } else if (log instanceof MemoryEventLog memory) {
-      memory.scavenge();
-    } else {
-      assertThatCode(embedded::scavenge).doesNotThrowAnyException();
-    }
+    assertThatCode(() -> LogFixture.scavenge(log)).doesNotThrowAnyException();
   }
 
   private void assertFails(EventStore reader, Decider<Paid, ?, Paid> decider, String problem) {
@@ -381,5 +358,67 @@ class SnapshotContractIT {
           }
         });
     assertThat(store.handle(stream, overtaken, new Paid(32)).state()).isEqualTo(new Sum(63));
+  }
+
+  private void payAs(String subject, long amount) {
+    EventStore.over(log, JsonEvents.of(Paid.class).subject(Paid.class, paid -> subject))
+        .append(stream, ExpectedRevision.ANY, List.of(new Paid(amount)));
+  }
+
+  private List<RecordedEvent> keyShares() {
+    return log.read(Read.stream("snapshot-keys-" + stream).from(1)).events();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "-second", "-third"})
+  void erasingAnySubjectErasesTheOnlyCopyAndItsArchive(String suffix) {
+    payAs(stream + "-second", 8);
+    store.snapshot(stream, SUM);
+    payAs(stream + "-third", 16);
+    snapshotAndTruncate(4);
+    assertThat(store(cents, CONVERTING).snapshot(stream, SUM)).isTrue();
+    assertThat(amount(cents, SUMS)).isEqualTo(3100);
+    assertThat(amount(euros, SUMS)).isEqualTo(31);
+    assertThat(keyShares()).as("one key for each set of subjects").hasSize(2 + 3);
+    assertThat(snapshotsIn(log))
+        .filteredOn(event -> event.stream().endsWith(stream))
+        .noneMatch(
+            event -> new String(event.event().data(), StandardCharsets.UTF_8).contains("amount"));
+
+    store.forget(stream + suffix);
+    assertFails(store, SUM, "was erased");
+    assertFails(store(cents, SUMS), SUM, "was erased");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aSnapshotOfTwoSubjectsDoesNotSurviveAConcurrentErasure(boolean hasKey) {
+    payAs(stream + "-second", 8);
+    if (hasKey) {
+      assertThat(store.snapshot(stream, SUM)).isTrue();
+    }
+    pay(16);
+    store.snapshot(stream, sum(() -> store.forget(stream + "-second")));
+    payAs(stream + "-second", 32);
+    assertThat(amount(euros, SUMS)).isEqualTo(55);
+    assertThat(store.snapshot(stream, SUM)).isTrue();
+    assertThat(amount(euros, SUMS)).isEqualTo(55);
+  }
+
+  @Test
+  void aDeletedKeyIsReplacedAndADeletedStreamLosesItsEncryptedSnapshot() {
+    payAs(stream + "-second", 8);
+    store.snapshot(stream, SUM);
+    log.delete("snapshot-keys-" + stream, ExpectedRevision.ANY);
+    snapshotAndTruncate(3);
+    assertThat(amount(euros, SUMS)).isEqualTo(15);
+
+    log.delete(stream, ExpectedRevision.ANY);
+    scavenge();
+    pay(16);
+    assertThat(amount(euros, SUMS)).isEqualTo(16);
+    if (log instanceof PostgresEventLog) {
+      assertThat(Shredded.is(keyShares().getLast())).isTrue();
+    }
   }
 }

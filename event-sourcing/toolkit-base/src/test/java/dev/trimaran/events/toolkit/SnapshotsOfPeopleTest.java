@@ -102,13 +102,36 @@ class SnapshotsOfPeopleTest {
   }
 
   @Test
-  void aStateOfSeveralPeopleIsNotKept() {
+  void aSnapshotOfSeveralSubjectsIsErasedWithEachOfThem() {
     move("ada", "Elm Street");
     assertThat(over(log).snapshot("home-1", HOME)).isTrue();
     move("bob", "Oak Street");
-    assertThat(over(log).snapshot("home-1", HOME)).isFalse();
+    assertThat(over(log).snapshot("home-1", HOME)).isTrue();
 
     assertThat(over(without("bob")).state("home-1", HOME)).isEqualTo(new Address("Elm Street"));
     assertThat(over(without("ada")).snapshot("home-1", HOME)).isTrue();
+  }
+
+  @Test
+  void aStateWithTooManySubjectsGetsNoSnapshot() {
+    for (int subjects = 1; subjects <= 33; subjects++) {
+      move("person-" + subjects, "Elm Street");
+      assertThat(over(log).snapshot("home-1", HOME)).isEqualTo(subjects <= 32);
+    }
+  }
+
+  @Test
+  void anOnlyCopyGainsASecondSubjectOnlyOnRequest() {
+    move("ada", "Ash Street");
+    move("ada", "Elm Street");
+    over(log).snapshot("home-1", HOME);
+    log.truncate("home-1", 1);
+    move("bob", "Oak Street");
+    over(log)
+        .keeping(Snapshots.of(Address.class, SnapshotPolicy.everyEvents(1)))
+        .state("home-1", HOME);
+
+    assertThat(over(without("bob")).state("home-1", HOME)).isEqualTo(new Address("Elm Street"));
+    assertThat(over(log).snapshot("home-1", HOME)).isTrue();
   }
 }

@@ -112,9 +112,17 @@ public final class CommandHandler {
         isDuplicate = fold.catchUp(firstEventId);
       }
       if (isDuplicate) {
+        saveAfterRead(fold);
         return new Decision<>(List.of(), fold.state(), fold.position());
       }
-      List<E> newEvents = decider.decide(command, fold.state());
+      List<E> newEvents;
+      try {
+        newEvents = decider.decide(command, fold.state());
+      } catch (RuntimeException rejection) {
+        // A stream that rejects every command, such as a closed account, needs a snapshot too.
+        saveAfterRead(fold);
+        throw rejection;
+      }
       if (newEvents.isEmpty()) {
         saveAfterRead(fold);
         return new Decision<>(newEvents, fold.state(), fold.position());

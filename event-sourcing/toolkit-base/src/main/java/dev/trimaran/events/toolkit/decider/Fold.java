@@ -7,14 +7,10 @@ import dev.trimaran.events.toolkit.log.KnownEvent;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
-import dev.trimaran.events.toolkit.serialization.Subject;
-import dev.trimaran.events.toolkit.snapshot.KnownCommands;
 import dev.trimaran.events.toolkit.snapshot.Snapshot;
 import dev.trimaran.events.toolkit.snapshot.SnapshotSession;
 import dev.trimaran.events.toolkit.snapshot.SnapshotStore;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -42,24 +38,14 @@ final class Fold<S, E> {
   /** Null if the scope is a query. */
   private final @Nullable SnapshotSession<S> session;
 
-  /** The first revision after the snapshot, or 0 if no snapshot was used. */
-  private long firstRevisionAfterSnapshot;
-
-  private KnownCommands commands = new KnownCommands();
-
-  /**
-   * The data subjects (people whose personal data can be erased) that have data in the state. At
-   * most two are tracked, which is enough to detect that there is more than one.
-   */
-  private final Set<String> subjects = new HashSet<>();
-
-  /**
-   * The position of the first event or snapshot with a subject. Any erasure since has erased it.
-   */
-  private long firstWithSubject = -1;
+  /** Whether the command is known not to be in the snapshot, so that a retry need not search it. */
+  private boolean hasSearchedSnapshot;
 
   /** Whether the state comes from a snapshot whose last event directly precedes the stream. */
   private boolean lacksSnapshotEvent;
+
+  /** Whether the search for the command was slow, and a new snapshot would make it fast. */
+  private boolean lacksIndex;
 
   private boolean found;
   private long eventsRead;
@@ -86,6 +72,7 @@ final class Fold<S, E> {
   /**
    * Reads new events and applies them to the state.
    *
+   * @param id the same ID in every call
    * @return whether the scope contains an event with the given id
    */
   boolean catchUp(@Nullable UUID id) {
@@ -105,7 +92,12 @@ final class Fold<S, E> {
           EventLogException.Kind.INVALID,
           scope + " was permanently deleted: use a different stream name");
     }
-    return found || (id != null && isCoveredBySnapshot(id));
+    if (!found && id != null && session != null && !hasSearchedSnapshot) {
+      found = session.includes(id);
+      hasSearchedSnapshot = !found;
+      lacksIndex = session.lacksIndex();
+    }
+    return found;
   }
 
   /**
@@ -138,25 +130,16 @@ final class Fold<S, E> {
   private Page restart(SnapshotSession.Start<S> start) {
     state = start.state();
     lastKnownEvent = null;
-    firstRevisionAfterSnapshot = 0;
     position = -1;
-    commands = new KnownCommands();
-    subjects.clear();
+    hasSearchedSnapshot = false;
     found = false;
     lacksSnapshotEvent = false;
     Snapshot<S> stored = start.snapshot();
     if (stored != null) {
       lastKnownEvent = new KnownEvent(stored.revision(), stored.event());
-      firstRevisionAfterSnapshot = stored.revision() + 1;
       position = stored.position();
-      commands = stored.commands();
       List<RecordedEvent> first = start.page().events();
-      lacksSnapshotEvent =
-          !first.isEmpty() && first.getFirst().revision() == firstRevisionAfterSnapshot;
-      if (stored.subject() != null) {
-        subjects.add(stored.subject());
-        firstWithSubject = stored.derivedFrom();
-      }
+      lacksSnapshotEvent = !first.isEmpty() && first.getFirst().revision() == stored.revision() + 1;
     }
     return from(start.next(), start.page());
   }
@@ -168,34 +151,12 @@ final class Fold<S, E> {
         : new Page(all.subList(1, all.size()), page.next(), page.end(), page.last());
   }
 
-  /**
-   * Returns whether one of the events that the snapshot covers has the given id. A snapshot stores
-   * a list of event ids for this purpose. If that list is incomplete, this method searches the
-   * stream instead.
-   */
-  private boolean isCoveredBySnapshot(UUID id) {
-    boolean found = firstRevisionAfterSnapshot > 0 && commands.contains(id);
-    long from = 0;
-    while (!found && !commands.isComplete() && from < firstRevisionAfterSnapshot) {
-      Page page = log.read(scope.read().from(from));
-      found = page.events().stream().anyMatch(event -> event.id().equals(id));
-      from = page.end() ? firstRevisionAfterSnapshot : page.next();
-    }
-    return found;
-  }
-
   private void apply(RecordedEvent event) {
     state = stateAfter(scope.within(event, events));
     position = event.position();
     if (session != null) {
       lastKnownEvent = KnownEvent.of(event);
       session.applied(event);
-    }
-    commands.add(event.id());
-    String subject = subjects.size() < 2 ? Subject.of(event) : null;
-    if (subject != null) {
-      firstWithSubject = subjects.isEmpty() ? event.position() : firstWithSubject;
-      subjects.add(subject);
     }
     eventsRead++;
     bytesRead += event.event().data().length;
@@ -205,28 +166,22 @@ final class Fold<S, E> {
   void saveSnapshotIfDue() {
     // A snapshot without its last event depends on the stream's metadata, and the loss of one more
     // event would leave a gap.
-    if (lacksSnapshotEvent || snapshots.isDue(state, eventsRead, bytesRead)) {
-      saveSnapshot();
+    if (lacksSnapshotEvent || lacksIndex || snapshots.isDue(state, eventsRead, bytesRead)) {
+      save(false);
     }
   }
 
   /**
    * Saves a snapshot and returns whether it was saved. Nothing is saved if no event has been read
    * since the last snapshot, unless that snapshot was recovered.
-   *
-   * <p>Nothing is saved either if the state contains the personal data of several people. Erasing
-   * any of those people would have to erase the snapshot, but a snapshot can be linked to only one
-   * person.
    */
   boolean saveSnapshot() {
+    return save(true);
+  }
+
+  private boolean save(boolean isRequested) {
     KnownEvent event = lastKnownEvent;
-    if (event == null || session == null || subjects.size() > 1) {
-      return false;
-    }
-    String subject = subjects.isEmpty() ? null : subjects.iterator().next();
-    return session.save(
-        new Snapshot<>(
-            state, event.revision(), event.id(), position, commands, subject, firstWithSubject));
+    return event != null && session != null && session.save(state, event, position, isRequested);
   }
 
   /** Returns whether a snapshot has been saved since this fold started. */

@@ -1,15 +1,19 @@
 package dev.trimaran.events.toolkit.snapshot;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 
 /**
- * The set of commands that have been executed on a stream. Each snapshot stores this set, so that a
- * resent command is recognized without reading the events that precede the snapshot. A command is
- * identified by the ids of the events that it produced.
+ * The most recent commands that have been executed on a stream. Each snapshot stores this set, and
+ * refers to an index of older commands, so that a resent command is recognized without reading the
+ * events that precede the snapshot. A command is identified by the ids of the events that it
+ * produced.
  *
  * <p>Only commands that have an id can be resent, so only those commands are tracked. Their event
  * ids are derived from the command id and are version 3 UUIDs, unlike the random ids of other
@@ -31,10 +35,7 @@ public final class KnownCommands {
   public KnownCommands() {}
 
   KnownCommands(byte[] saved, boolean complete) {
-    ByteBuffer buffer = ByteBuffer.wrap(saved);
-    while (buffer.hasRemaining()) {
-      ids.add(buffer.getLong());
-    }
+    ids.addAll(decode(saved));
     this.complete = complete;
   }
 
@@ -64,6 +65,19 @@ public final class KnownCommands {
   }
 
   byte[] save() {
+    return encode(ids);
+  }
+
+  static List<Long> decode(byte[] saved) {
+    List<Long> ids = new ArrayList<>(saved.length / Long.BYTES);
+    ByteBuffer buffer = ByteBuffer.wrap(saved);
+    while (buffer.hasRemaining()) {
+      ids.add(buffer.getLong());
+    }
+    return ids;
+  }
+
+  static byte[] encode(Collection<Long> ids) {
     ByteBuffer buffer = ByteBuffer.allocate(ids.size() * Long.BYTES);
     ids.forEach(buffer::putLong);
     return buffer.array();

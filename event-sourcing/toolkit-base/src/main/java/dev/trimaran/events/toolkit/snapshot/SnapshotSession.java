@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,6 +65,10 @@ public final class SnapshotSession<S> {
   private final Set<String> types = new HashSet<>();
   private boolean anyType;
 
+  private CommandHistory commands;
+  private StateSubjects subjects = new StateSubjects();
+  private boolean hasConflicted;
+
   public SnapshotSession(SnapshotStore store, EventSerializer events, String stream, S initial) {
     this.store = store;
     this.log = store.log();
@@ -71,6 +76,7 @@ public final class SnapshotSession<S> {
     this.stream = stream;
     this.initial = initial;
     this.kind = store.settings().of(initial);
+    this.commands = new CommandHistory(store, stream);
   }
 
   /**
@@ -92,6 +98,8 @@ public final class SnapshotSession<S> {
 
   /** Returns null if the stream or its snapshot changed between two reads. */
   private @Nullable Start<S> tryStart() {
+    commands = new CommandHistory(store, stream);
+    subjects = new StateSubjects();
     types.clear();
     anyType = false;
     preservesHead = false;
@@ -101,8 +109,9 @@ public final class SnapshotSession<S> {
     Snapshot<S> snapshot = newest == null ? null : decode(newest);
     if (newest != null && snapshot != null && isCurrent(newest)) {
       Page page = readFromLastEvent(snapshot);
-      if (page != null && (newest.provenance() != null || isComplete())) {
+      if (page != null && (newest.provenance() != null || firstRevision() == 0)) {
         inherit(newest);
+        commands.inherit(newest, false);
         return new Start<>(snapshot.state(), snapshot.revision() + 1, snapshot, page);
       }
     }
@@ -243,6 +252,7 @@ public final class SnapshotSession<S> {
   private @Nullable Start<S> continueAfter(StoredSnapshot copy, S state, Page firstPage) {
     long first = TruncatedStream.firstRevision(firstPage);
     inherit(copy);
+    commands.inherit(copy, true);
     Snapshot<S> snapshot = copy.saved() == null ? null : copy.with(state);
     if (snapshot == null || snapshot.revision() < first) {
       return new Start<>(state, first, snapshot, firstPage);
@@ -256,6 +266,7 @@ public final class SnapshotSession<S> {
   }
 
   private void inherit(StoredSnapshot stored) {
+    subjects.inherit(stored);
     Provenance provenance = stored.provenance();
     from = provenance == null ? 0 : provenance.from();
     anyType = provenance == null || provenance.anyType();
@@ -268,21 +279,46 @@ public final class SnapshotSession<S> {
   public void applied(RecordedEvent event) {
     if (kind != null) {
       types.add(Provenance.typeOf(event));
+      commands.applied(event);
+      subjects.applied(event);
       isUnsaved = true;
     }
+  }
+
+  /** Returns whether the snapshot at the start includes the event of a command. */
+  public boolean includes(UUID event) {
+    return commands.isInSnapshot(event);
+  }
+
+  /** Returns whether the snapshot should be replaced because its commands are not indexed. */
+  public boolean lacksIndex() {
+    return commands.lacksIndex();
   }
 
   /**
    * Saves a snapshot, unless it has nothing new, or another snapshot was saved since the start. A
    * slow reader must not replace a newer snapshot, on which a truncation may already rely.
    *
+   * @param last the last event in the state
+   * @param position the position of that event
+   * @param isRequested whether the application asked for this snapshot
    * @return whether the snapshot was saved; failures are logged
    */
-  public boolean save(Snapshot<S> snapshot) {
-    if (kind == null || !isUnsaved) {
+  public boolean save(S state, KnownEvent last, long position, boolean isRequested) {
+    if (kind == null || !(isUnsaved || lacksIndex())) {
       return false;
     }
-    if (head != null && !hasLastEvent(snapshot)) {
+    if (subjects.areTooMany()) {
+      store.warnOnce(
+          kind.key() + " subjects",
+          "stream "
+              + stream
+              + " gets no new snapshots, because it has more than "
+              + SplitKey.MAX_SUBJECTS
+              + " data subjects. Move the personal data to a stream for each subject");
+      return false;
+    }
+    if (head != null && !mayReplace(head, last, isRequested)) {
       return false;
     }
     if (anyType) {
@@ -298,46 +334,61 @@ public final class SnapshotSession<S> {
     var provenance =
         new Provenance(
             from,
-            snapshot.revision(),
-            snapshot.position(),
+            last.revision(),
+            position,
             conversions,
             anyType,
             Provenance.versions(events, types),
             archives);
-    boolean advances =
-        head == null || (head.revision() >= 0 && head.revision() < snapshot.revision());
-    return store.save(
-        kind,
-        stream,
-        snapshot,
-        new SnapshotStore.Replacement(provenance, headRevision, advances, preserved));
+    boolean advances = head == null || (head.revision() >= 0 && head.revision() < last.revision());
+    var replacement =
+        new SnapshotStore.Replacement(
+            last.id(), provenance, commands, subjects, headRevision, advances, preserved);
+    SnapshotStore.Outcome outcome = store.replace(kind, stream, state, replacement);
+    hasConflicted = outcome == SnapshotStore.Outcome.CONFLICT;
+    return outcome == SnapshotStore.Outcome.SAVED;
   }
 
-  /** A snapshot of events that a failover has lost must not replace the only copy of a state. */
-  private boolean hasLastEvent(Snapshot<S> snapshot) {
+  private boolean mayReplace(StoredSnapshot old, KnownEvent last, boolean isRequested) {
     try {
-      Page page = log.read(Read.stream(stream).upToDate().from(snapshot.revision()).atMost(1));
-      // The event itself may have been truncated.
-      return page.last() >= snapshot.revision()
-          && page.events().stream()
-              .noneMatch(event ->
-                  event.revision() == snapshot.revision() && !event.id().equals(snapshot.event()));
+      if (!isRequested
+          && subjects.areSeveral()
+          && old.splitKey() == null
+          && from < firstRevision()) {
+        warn(
+            old,
+            "is the only copy of its events, and is not replaced because the stream has gained a"
+                + " second data subject. Call EventStore.snapshot once no release before 0.6.0 is"
+                + " running; erasing any of the subjects then erases the state");
+        return false;
+      }
+      return hasEvent(last);
     } catch (EventLogException e) {
       store.logFailure("the snapshot could not be saved: " + e.getMessage());
       return false;
     }
   }
 
+  /** A snapshot of events that a failover has lost must not replace the only copy of a state. */
+  private boolean hasEvent(KnownEvent last) {
+    Page page = log.read(Read.stream(stream).upToDate().from(last.revision()).atMost(1));
+    // The event itself may have been truncated.
+    return page.last() >= last.revision()
+        && page.events().stream()
+            .noneMatch(event -> event.revision() == last.revision() && !last.is(event));
+  }
+
   /** Returns whether another snapshot has been saved since the start. */
   public boolean isSuperseded() {
-    return kind != null
-        && log.read(StoredSnapshot.readNewest(kind.key(), stream)).last() != headRevision;
+    return hasConflicted
+        || (kind != null
+            && log.read(StoredSnapshot.readNewest(kind.key(), stream)).last() != headRevision);
   }
 
   private void readHead() {
     if (kind != null) {
       Page page = log.read(StoredSnapshot.readNewest(kind.key(), stream));
-      head = StoredSnapshot.newest(page);
+      head = StoredSnapshot.newest(log, stream, page);
       headRevision = page.last();
     }
   }
@@ -349,8 +400,8 @@ public final class SnapshotSession<S> {
     return !page.events().isEmpty() && last.is(page.events().getFirst()) ? page : null;
   }
 
-  private boolean isComplete() {
-    return TruncatedStream.firstRevision(Reads.nonEmpty(log, Read.stream(stream).atMost(1))) == 0;
+  private long firstRevision() {
+    return TruncatedStream.firstRevision(Reads.nonEmpty(log, Read.stream(stream).atMost(1)));
   }
 
   private @Nullable Snapshot<S> decode(StoredSnapshot stored) {

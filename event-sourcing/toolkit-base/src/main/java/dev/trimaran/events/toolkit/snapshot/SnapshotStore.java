@@ -1,12 +1,15 @@
 package dev.trimaran.events.toolkit.snapshot;
 
+import dev.trimaran.base.Checks;
 import dev.trimaran.events.toolkit.limits.StreamMetadata;
 import dev.trimaran.events.toolkit.limits.SubjectMetadata;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.AppendResult;
 import dev.trimaran.events.toolkit.log.ContentType;
 import dev.trimaran.events.toolkit.log.EventLog;
+import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
+import dev.trimaran.events.toolkit.log.KnownEvent;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
@@ -15,6 +18,7 @@ import dev.trimaran.events.toolkit.serialization.PlainJson;
 import dev.trimaran.events.toolkit.serialization.Subject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -38,7 +42,20 @@ public final class SnapshotStore {
    * @param preserved the old snapshot, if it must be copied to an archive stream
    */
   record Replacement(
-      Provenance provenance, long expected, boolean advances, @Nullable StoredSnapshot preserved) {}
+      UUID lastEvent,
+      Provenance provenance,
+      CommandHistory commands,
+      StateSubjects subjects,
+      long expected,
+      boolean advances,
+      @Nullable StoredSnapshot preserved) {}
+
+  enum Outcome {
+    SAVED,
+    /** Another session has written the snapshot stream or a side stream. */
+    CONFLICT,
+    FAILED
+  }
 
   private final EventLog log;
   private final Snapshots snapshots;
@@ -70,7 +87,8 @@ public final class SnapshotStore {
 
   /**
    * Returns the latest snapshot of a stream, or null if there is no readable snapshot. The snapshot
-   * is not compared with the stream or with the current upcasters.
+   * is not compared with the stream or with the current upcasters. A snapshot with several data
+   * subjects is not returned.
    *
    * @param initial the decider's initial state, which determines the state type
    */
@@ -91,8 +109,10 @@ public final class SnapshotStore {
   }
 
   private <S> @Nullable Snapshot<S> load(Snapshots.TypeSettings kind, String key, String stream) {
-    StoredSnapshot stored = StoredSnapshot.newest(log.read(StoredSnapshot.readNewest(key, stream)));
-    return stored == null ? null : decode(kind, stored);
+    StoredSnapshot stored =
+        StoredSnapshot.newest(log, stream, log.read(StoredSnapshot.readNewest(key, stream)));
+    // The result could not name several subjects, so saving it again would evade their erasure.
+    return stored == null || stored.splitKey() != null ? null : decode(kind, stored);
   }
 
   @SuppressWarnings("unchecked") // The stream contains only snapshots of this type.
@@ -100,7 +120,10 @@ public final class SnapshotStore {
     String name = stored.event().stream();
     StoredSnapshot.Saved saved = stored.saved();
     if (saved == null || saved.state().isNull()) {
-      if (!stored.isErased()) {
+      if (!stored.isErased() && stored.splitKey() != null) {
+        logFailure(
+            "the key for " + name + " is missing, or this user may not read snapshot-keys-*");
+      } else if (!stored.isErased()) {
         logFailure("the snapshot in " + name + " is damaged, or has the format of a newer release");
       }
       return null;
@@ -121,7 +144,12 @@ public final class SnapshotStore {
   }
 
   void warnOnce(String message) {
-    LOG.log(snapshots.recordWarning(message), message);
+    warnOnce(message, message);
+  }
+
+  /** Logs only the first message of a topic as a warning. */
+  void warnOnce(String topic, String message) {
+    LOG.log(snapshots.recordWarning(topic), message);
   }
 
   /**
@@ -132,43 +160,104 @@ public final class SnapshotStore {
    */
   public <S> boolean save(String stream, Snapshot<S> snapshot) {
     Snapshots.TypeSettings kind = snapshots.of(snapshot.state());
-    return kind != null && save(kind, stream, snapshot, null);
-  }
-
-  boolean save(
-      Snapshots.TypeSettings kind,
-      String stream,
-      Snapshot<?> snapshot,
-      @Nullable Replacement replacement) {
+    if (kind == null) {
+      return false;
+    }
     String name = StoredSnapshot.streamOf(kind.key(), stream);
     try {
-      JsonNode state =
-          PlainJson.MAPPER.readTree(
-              PlainJson.MAPPER.writerFor(kind.type()).writeValueAsBytes(snapshot.state()));
-      String difference =
-          PlainJson.difference(snapshot.state(), PlainJson.MAPPER.treeToValue(state, kind.type()));
-      if (difference != null) {
-        logFailure("a snapshot would change the state: " + difference);
-        return false;
-      }
       var saved =
           new StoredSnapshot.Saved(
-              state,
+              encode(kind, snapshot.state()),
               snapshot.revision(),
               snapshot.event(),
               snapshot.position(),
               snapshot.commands().save(),
               snapshot.commands().isComplete(),
               StoredSnapshot.FORMAT);
-      AppendResult result = log.append(append(name, stream, snapshot, saved, replacement));
-      if (result instanceof AppendResult.Written written && isLimitDue(written)) {
-        log.append(Append.limit(name, 1));
-      }
-      return result instanceof AppendResult.Written;
+      byte[] data = PlainJson.MAPPER.writeValueAsBytes(saved);
+      byte[] subject =
+          SubjectMetadata.derived(Subject.metadata(snapshot.subject()), snapshot.derivedFrom());
+      List<ProposedEvent> events = event(name + snapshot.event(), stream, data, subject);
+      return write(Append.to(name, ExpectedRevision.ANY, events)) == Outcome.SAVED;
     } catch (RuntimeException e) { // from the store, the mapper or the state's own code
-      logFailure("the snapshot could not be saved: " + e.getMessage());
+      logSaveFailure(kind, stream, e);
       return false;
     }
+  }
+
+  Outcome replace(
+      Snapshots.TypeSettings kind, String stream, Object state, Replacement replacement) {
+    String name = StoredSnapshot.streamOf(kind.key(), stream);
+    try {
+      return replace(name, stream, encode(kind, state), replacement);
+    } catch (RuntimeException e) { // from the store, the mapper or the state's own code
+      logSaveFailure(kind, stream, e);
+      return Outcome.FAILED;
+    }
+  }
+
+  private Outcome replace(String name, String stream, JsonNode state, Replacement replacement) {
+    CommandHistory commands = replacement.commands();
+    if (!commands.isIndexDue()) {
+      return write(append(name, stream, state, replacement, commands.withoutIndexing()));
+    }
+    try {
+      var last = new KnownEvent(replacement.provenance().revision(), replacement.lastEvent());
+      CommandHistory.Prepared indexed = commands.indexThrough(last);
+      return indexed == null
+          ? Outcome.CONFLICT
+          : write(append(name, stream, state, replacement, indexed));
+    } catch (EventLogException e) {
+      if (e.kind() != EventLogException.Kind.DENIED && e.kind() != EventLogException.Kind.INVALID) {
+        throw e;
+      }
+      // Permissions or size limits that exclude the index must not prevent the snapshot.
+      Outcome outcome = write(append(name, stream, state, replacement, commands.withoutIndexing()));
+      commands.warnOfRejection(e);
+      return outcome;
+    }
+  }
+
+  private static JsonNode encode(Snapshots.TypeSettings kind, Object state) {
+    JsonNode json =
+        PlainJson.MAPPER.readTree(PlainJson.MAPPER.writerFor(kind.type()).writeValueAsBytes(state));
+    String difference =
+        PlainJson.difference(state, PlainJson.MAPPER.treeToValue(json, kind.type()));
+    Checks.argument(difference == null, "a snapshot would change the state: " + difference);
+    return json;
+  }
+
+  private Outcome write(Append append) {
+    AppendResult result = log.append(append);
+    if (!(result instanceof AppendResult.Written written)) {
+      return Outcome.CONFLICT;
+    }
+    if (isLimitDue(written)) {
+      String name = append.writes().getFirst().stream();
+      try {
+        log.append(Append.limit(name, 1));
+      } catch (EventLogException e) {
+        failures.incrementAndGet();
+        warnOnce(
+            "limit",
+            "stream "
+                + name
+                + " keeps old snapshots until its $maxCount can be set: "
+                + e.getMessage());
+      }
+    }
+    return Outcome.SAVED;
+  }
+
+  /** Warns once for each kind of failure, so that an outage does not hide an oversized state. */
+  private void logSaveFailure(Snapshots.TypeSettings kind, String stream, RuntimeException cause) {
+    failures.incrementAndGet();
+    warnOnce(
+        kind.key() + " " + (cause instanceof EventLogException known ? known.kind() : "state"),
+        "the snapshot of stream "
+            + stream
+            + " could not be saved, so commands read all events since its last snapshot: "
+            + cause.getMessage());
   }
 
   /**
@@ -185,21 +274,27 @@ public final class SnapshotStore {
    * snapshot covers. A second snapshot at that event needs another ID, or the log would take it for
    * a retry.
    */
-  private static Append append(
+  private Append append(
       String name,
       String stream,
-      Snapshot<?> snapshot,
-      StoredSnapshot.Saved saved,
-      @Nullable Replacement replacement) {
+      JsonNode state,
+      Replacement replacement,
+      CommandHistory.Prepared commands) {
+    var saved =
+        new StoredSnapshot.Saved(
+            state,
+            replacement.provenance().revision(),
+            replacement.lastEvent(),
+            replacement.provenance().position(),
+            KnownCommands.encode(commands.list().entries()),
+            commands.list().isComplete(),
+            StoredSnapshot.FORMAT);
     byte[] data = PlainJson.MAPPER.writeValueAsBytes(saved);
-    byte[] subject =
-        SubjectMetadata.derived(Subject.metadata(snapshot.subject()), snapshot.derivedFrom());
-    String source = name + snapshot.event();
-    if (replacement == null) {
-      return Append.to(name, ExpectedRevision.ANY, event(source, stream, data, subject));
-    }
+    SideStream shares = SplitKey.sharesOf(log, stream);
+    StateSubjects.Erasable content = replacement.subjects().protect(data, shares, saved.position());
+    String source = name + saved.event();
     ObjectNode fields =
-        StreamMetadata.parse(subject) instanceof ObjectNode named
+        StreamMetadata.parse(content.metadata()) instanceof ObjectNode named
             ? named
             : PlainJson.MAPPER.createObjectNode();
     fields.set(Provenance.FIELD, PlainJson.MAPPER.valueToTree(replacement.provenance()));
@@ -212,8 +307,10 @@ public final class SnapshotStore {
             event(
                 replacement.advances() ? source : source + " " + last,
                 stream,
-                data,
+                content.data(),
                 PlainJson.MAPPER.writeValueAsBytes(fields))));
+    writes.addAll(commands.writes());
+    writes.addAll(content.writes());
     if (replacement.preserved() != null) {
       writes.add(archive(stream, replacement.preserved()));
     }

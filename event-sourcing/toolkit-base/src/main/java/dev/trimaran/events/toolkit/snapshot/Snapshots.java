@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * <p>While its events exist, a snapshot is ignored if it is corrupt or erased, if the state's
  * record types have changed, or if its events have other renames, upcasters or removals. A snapshot
  * from before the deletion of its stream is ignored too. No snapshot is taken of a state that is
- * built from a query, or that combines the data of several data subjects.
+ * built from a query, or that combines the data of more than 32 data subjects.
  *
  * <p>Once a stream has lost its first events, their snapshot is the only copy. If it cannot be
  * used, reading the state throws {@link UnusableSnapshotException}; see {@link #recovering}. When

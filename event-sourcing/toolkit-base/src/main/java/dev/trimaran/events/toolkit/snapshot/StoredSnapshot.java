@@ -2,6 +2,7 @@ package dev.trimaran.events.toolkit.snapshot;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.events.toolkit.limits.StreamMetadata;
+import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
@@ -19,8 +20,13 @@ import tools.jackson.databind.JsonNode;
  * A snapshot as the log has it, which may be erased, damaged or of any schema.
  *
  * @param saved the data, or null if it is erased, damaged or has a newer format
+ * @param splitKey the key of a snapshot with several data subjects
  */
-record StoredSnapshot(RecordedEvent event, @Nullable Saved saved, @Nullable Provenance provenance) {
+record StoredSnapshot(
+    RecordedEvent event,
+    @Nullable Saved saved,
+    @Nullable Provenance provenance,
+    @Nullable SplitKey splitKey) {
 
   static final String TYPE = "Snapshot";
   private static final String PREFIX = "snapshot-";
@@ -47,12 +53,20 @@ record StoredSnapshot(RecordedEvent event, @Nullable Saved saved, @Nullable Prov
   }
 
   /** Returns the last snapshot on a page that was read backward, or null if the page is empty. */
-  static @Nullable StoredSnapshot newest(Page page) {
-    if (page.events().isEmpty()) {
-      return null;
+  static @Nullable StoredSnapshot newest(EventLog log, String stream, Page page) {
+    return page.events().isEmpty() ? null : of(log, stream, page.events().getFirst());
+  }
+
+  /** Parses a snapshot of a stream. If the snapshot is encrypted, its key is read from the log. */
+  static StoredSnapshot of(EventLog log, String stream, RecordedEvent event) {
+    Saved saved = parse(event.event().data());
+    SplitKey.Envelope envelope =
+        saved == null ? SideStream.parse(event, SplitKey.Envelope.class) : null;
+    if (envelope == null) {
+      return new StoredSnapshot(event, saved, Provenance.of(event), null);
     }
-    RecordedEvent event = page.events().getFirst();
-    return new StoredSnapshot(event, parse(event.event().data()), Provenance.of(event));
+    SplitKey key = SplitKey.read(SplitKey.sharesOf(log, stream), envelope);
+    return new StoredSnapshot(event, parse(key.decrypt(envelope)), Provenance.of(event), key);
   }
 
   private static @Nullable Saved parse(byte[] data) {
@@ -75,7 +89,8 @@ record StoredSnapshot(RecordedEvent event, @Nullable Saved saved, @Nullable Prov
   /** Returns the key in the name of a snapshot stream, or an empty text for any other stream. */
   static String keyOf(String name) {
     int end = name.indexOf('-', PREFIX.length());
-    return name.startsWith(PREFIX) && end > 0 ? name.substring(PREFIX.length(), end) : "";
+    String key = name.startsWith(PREFIX) && end > 0 ? name.substring(PREFIX.length(), end) : "";
+    return key.contains(".") ? key : ""; // A side stream has no schema hash.
   }
 
   /** Returns the tag by which the snapshots of a stream are found, whatever their schema. */
@@ -112,12 +127,12 @@ record StoredSnapshot(RecordedEvent event, @Nullable Saved saved, @Nullable Prov
   }
 
   boolean isErased() {
-    return Shredded.is(event);
+    return Shredded.is(event) || (splitKey != null && splitKey.isErased());
   }
 
   /** Returns whether a scavenge discarded the snapshot, which removes its metadata too. */
   boolean isScavenged() {
-    return isErased() && StreamMetadata.parse(event.event().metadata()).size() == 1;
+    return Shredded.is(event) && StreamMetadata.parse(event.event().metadata()).size() == 1;
   }
 
   /** Returns this snapshot with the given state. Its data must be readable. */

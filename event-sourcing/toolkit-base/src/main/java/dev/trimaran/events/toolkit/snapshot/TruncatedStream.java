@@ -2,6 +2,7 @@ package dev.trimaran.events.toolkit.snapshot;
 
 import dev.trimaran.events.toolkit.limits.Reads;
 import dev.trimaran.events.toolkit.limits.StreamMetadata;
+import dev.trimaran.events.toolkit.log.Direction;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.log.EventQuery;
@@ -9,6 +10,7 @@ import dev.trimaran.events.toolkit.log.KnownEvent;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -24,6 +26,9 @@ final class TruncatedStream {
 
   /** How many snapshots a query reads to learn their keys. */
   private static final int SAMPLE = 8;
+
+  /** Limits the search past the records of a {@link SideStream}, which have the same event type. */
+  private static final int MAX_SAMPLE_PAGES = 10;
 
   /** How a snapshot relates to the remaining events. */
   enum Relation {
@@ -87,8 +92,7 @@ final class TruncatedStream {
     return readIfPermitted(query(List.of(StoredSnapshot.tagOf(name))).backwards()).stream()
         .filter(event -> event.stream().equals(snapshot.event().stream()))
         .filter(event -> event.position() < snapshot.event().position())
-        .map(event -> StoredSnapshot.newest(new Page(List.of(event), 0, true, 0)))
-        .filter(Objects::nonNull)
+        .map(event -> StoredSnapshot.of(log, name, event))
         .toList();
   }
 
@@ -98,15 +102,25 @@ final class TruncatedStream {
   }
 
   private Set<String> keysOf(Read query) {
-    Set<String> keys = new LinkedHashSet<>();
-    readIfPermitted(query).forEach(event -> keys.add(StoredSnapshot.keyOf(event.stream())));
-    keys.remove("");
-    return keys;
+    List<String> keys = new ArrayList<>();
+    Read read = query;
+    for (int pages = 0; pages < MAX_SAMPLE_PAGES; pages++) {
+      List<RecordedEvent> sample = readIfPermitted(read);
+      sample.forEach(event -> keys.add(StoredSnapshot.keyOf(event.stream())));
+      boolean hasSideRecords = keys.removeIf(String::isEmpty);
+      if (!hasSideRecords || keys.size() >= SAMPLE) {
+        break;
+      }
+      long step = query.direction() == Direction.FORWARDS ? 1 : -1;
+      read = query.from(Math.max(0, sample.getLast().position() + step)).atMost(4 * SAMPLE);
+    }
+    return new LinkedHashSet<>(keys);
   }
 
   private List<StoredSnapshot> newest(Set<String> keys) {
     return keys.stream()
-        .map(key -> StoredSnapshot.newest(log.read(StoredSnapshot.readNewest(key, name))))
+        .map(
+            key -> StoredSnapshot.newest(log, name, log.read(StoredSnapshot.readNewest(key, name))))
         .filter(Objects::nonNull)
         .toList();
   }
@@ -125,6 +139,13 @@ final class TruncatedStream {
       return isRebuildable(snapshot) ? Relation.REBUILDABLE : Relation.ONLY_COPY;
     }
     return relationOfHidden(Math.max(0, revision));
+  }
+
+  /** Returns whether the stream has an event, or has lost it to a truncation but not a deletion. */
+  boolean continues(KnownEvent event) {
+    return event.revision() >= first
+        ? hasEvent(event)
+        : relationOfHidden(event.revision()) == Relation.ONLY_COPY;
   }
 
   /** Classifies a snapshot whose last event is gone, and so cannot vouch for the snapshot. */

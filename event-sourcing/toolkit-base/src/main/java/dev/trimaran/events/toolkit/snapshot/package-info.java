@@ -5,7 +5,9 @@
  * read fails until the application recovers it.
  *
  * <p>{@code SnapshotSession} makes that choice. {@code Provenance} says how a snapshot was built,
- * and {@code TruncatedStream} whether it is an only copy.
+ * and {@code TruncatedStream} whether it is an only copy. {@code CommandHistory} recognizes the
+ * commands before a snapshot, and {@code StateSubjects} makes a snapshot erasable. See {@code
+ * docs/internals/toolkit.md}.
  */
 @NullMarked
 package dev.trimaran.events.toolkit.snapshot;
