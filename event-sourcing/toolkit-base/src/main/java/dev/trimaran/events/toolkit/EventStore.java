@@ -372,8 +372,8 @@ public final class EventStore implements AutoCloseable {
    * Saves a snapshot of the current state of a stream, regardless of the snapshot policy.
    *
    * @return whether a snapshot was saved; false if the stream has no events since its last
-   *     snapshot, if snapshots are not configured for the state's type, if the state has several
-   *     data subjects, or if saving failed
+   *     snapshot, if snapshots are not configured for the state's type, if the state has more than
+   *     32 data subjects, or if saving failed
    */
   public boolean snapshot(String stream, Decider<?, ?, ?> decider) {
     return handler.keep(stream, decider);

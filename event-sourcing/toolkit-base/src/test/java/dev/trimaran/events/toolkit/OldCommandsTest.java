@@ -27,6 +27,7 @@ import dev.trimaran.events.toolkit.snapshot.SnapshotPolicy;
 import dev.trimaran.events.toolkit.snapshot.SnapshotStore;
 import dev.trimaran.events.toolkit.snapshot.Snapshots;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -174,6 +175,31 @@ class OldCommandsTest {
     assertThat(memory.read(Read.matching(EventQuery.ALL)).events())
         .flatMap(store.events()::read)
         .hasSize(1);
+  }
+
+  @Test
+  void anIndexDoesNotHideAnUntaggedOnlyCopyOfAnotherSchema() {
+    execute(3);
+    Decider<Integer, Count, Counted> other =
+        Decider.of(
+            COUNTER.initial(),
+            (events, count) -> Collections.nCopies(events, new Counted()),
+            COUNTER::evolve);
+    store = store.keeping(COUNTS.and(Count.class, SnapshotPolicy.EXPLICIT, 9));
+    store.handle("other", other, 300, new UUID(1, 0));
+    store.snapshot("other", other);
+    byte[] data =
+        ("{\"state\":{},\"revision\":2,\"event\":\""
+                + eventOf(2)
+                + "\",\"position\":2,\"commands\":\"\",\"all\":true}")
+            .getBytes(UTF_8);
+    var untagged =
+        new ProposedEvent(
+            new UUID(2, 0), "Snapshot", ContentType.JSON, data, new byte[0], List.of());
+    memory.append(Append.to("snapshot-Old.0-" + STREAM, ExpectedRevision.ANY, List.of(untagged)));
+    truncate();
+    assertThatThrownBy(() -> store.state(STREAM, COUNTER))
+        .hasMessageContaining("has the schema Old.0");
   }
 
   @Test
