@@ -26,8 +26,11 @@ public final class LagMeter {
   /** The rate at which reports may read events in order to count them. */
   private static final int EVENTS_PER_MS = 4;
 
-  /** A count up to this cost is repeated for each report. */
-  private static final int MAX_CHEAP_COST = 250;
+  /** The time that a count uses up in addition, because a busy worker reports after each page. */
+  private static final long COUNT_MS = 100;
+
+  /** The unused time that counts may make up for, so that occasional reports are all exact. */
+  private static final long BURST_MS = 1_000;
 
   private final EventLog log;
   private final WorkerClock clock;
@@ -37,10 +40,12 @@ public final class LagMeter {
   private long oldestUs = Settings.NEVER;
   private boolean isEstimated;
   private long nextCountMs = Long.MIN_VALUE;
+  private long nextReadMs = Long.MIN_VALUE;
 
   // The position and timestamp of the oldest backlog.
   private long backlogFrom = Settings.NEVER;
   private long backlogUs = Settings.NEVER;
+  private long nextBacklogReadMs = Long.MIN_VALUE;
 
   public LagMeter(EventLog log, WorkerClock clock) {
     this.log = log;
@@ -65,14 +70,21 @@ public final class LagMeter {
     try {
       if (progress.isCaughtUp()) {
         adopt(new EventCount(log));
-      } else if (events == 0 || clock.nowMs() >= nextCountMs) {
+      } else if (clock.nowMs() >= nextCountMs) {
         count(remaining.coverage());
-      } else {
+      } else if (clock.nowMs() >= nextReadMs) {
         readOldest(remaining.coverage());
+      } else {
+        isEstimated = true;
       }
-      readBacklogTime(remaining.backlogFrom());
+      if (remaining.backlogFrom() == Settings.NEVER || clock.nowMs() >= nextBacklogReadMs) {
+        readBacklogTime(remaining.backlogFrom());
+      }
     } catch (EventLogException e) {
-      // The worker's own reads report the outage.
+      // The worker's own reads report the outage. Each attempt delays those reports by a timeout.
+      nextCountMs = clock.nowMs() + BURST_MS;
+      nextReadMs = nextCountMs;
+      nextBacklogReadMs = nextCountMs;
       isEstimated = true;
       if (events == 0) {
         events = progress.behind();
@@ -85,24 +97,25 @@ public final class LagMeter {
     var count = new EventCount(log);
     requests(coverage).forEach(count::addAll);
     adopt(count);
+    nextCountMs =
+        Math.max(nextCountMs, clock.nowMs() - BURST_MS) + COUNT_MS + count.cost() / EVENTS_PER_MS;
+    nextReadMs = clock.nowMs() + COUNT_MS;
   }
 
   private void adopt(EventCount count) {
     events = count.events();
     oldestUs = count.oldestUs();
     isEstimated = count.isEstimated();
-    nextCountMs =
-        count.cost() <= MAX_CHEAP_COST
-            ? Long.MIN_VALUE
-            : clock.nowMs() + count.cost() / EVENTS_PER_MS;
   }
 
   private void readOldest(Coverage coverage) {
     var first = new EventCount(log);
     requests(coverage).forEach(first::addFirst);
+    nextReadMs = clock.nowMs() + COUNT_MS;
     if (first.events() == 0) {
       adopt(first);
     } else {
+      events = Math.max(events, first.events());
       oldestUs = first.oldestUs();
       isEstimated = true;
     }
@@ -135,12 +148,13 @@ public final class LagMeter {
       var first = new EventCount(log);
       first.addFirst(Read.matching(EventQuery.ALL).from(from));
       backlogUs = first.oldestUs();
+      nextBacklogReadMs = clock.nowMs() + COUNT_MS;
     }
     backlogFrom = from;
   }
 
   private Lag lag(Remaining remaining) {
-    long sinceUs = Math.min(oldestUs, backlogUs);
+    long sinceUs = events == 0 ? backlogUs : Math.min(oldestUs, backlogUs);
     if (remaining.overdue() > 0) {
       sinceUs = Math.min(sinceUs, remaining.dueUs());
     }
