@@ -75,6 +75,8 @@ async function oldDataHasItsAge(cluster, visit) {
   await inspect(page, "stale");
   await view(page, "events");
   await row(page, "Projections", (cells) => /^orders,unknown,unknown,was 0,\d+ s ago$/.test(cells.join()));
+  n1.figures.projections = [{ name: "orders", state: "running", position: 1, quarantined: 0, atMs: 9e12, lagMs: 42_500 }];
+  await row(page, "Projections", (cells) => cells[2].endsWith(" (42 s)"));
 }
 
 async function aFeedThatIsAMinuteBehind(cluster, visit) {

@@ -79,5 +79,5 @@ export interface Statistics {
   events?: number;
   streams?: number;
   groups?: Record<string, string | number>[];
-  projections?: { name: string; state: string; position: number; quarantined: number; atMs: number }[];
+  projections?: { name: string; state: string; position: number; quarantined: number; atMs: number; lagMs?: number }[];
 }

@@ -49,9 +49,10 @@
   });
 
   /** A projection that fails before it has read its checkpoint has no position. */
-  function lag(position: number): string {
+  function lag(position: number, lagMs = 0): string {
     const end = total("events");
-    return count(position < 0 || end === undefined ? undefined : Math.max(0, end - position));
+    const waiting = count(position < 0 || end === undefined ? undefined : Math.max(0, end - position));
+    return lagMs < 1000 ? waiting : `${waiting} (${count(Math.floor(lagMs / 1000))} s)`;
   }
 
   /** A projection may report to any node, so its latest report across all nodes is used. */
@@ -64,14 +65,14 @@
     if (!reports.length && (page.missing.length || !fresh.some((node) => node.projections))) return undefined;
     return [...new Map(reports.map((report) => [report.name, report])).values()]
       .sort((a, b) => a.name.localeCompare(b.name))
-      .map(({ name, state, position, quarantined, ageMs }): Cell[] => {
+      .map(({ name, state, position, quarantined, ageMs, lagMs }): Cell[] => {
         const isStale = ageMs > REPORT_STALE_MS;
         // Without a leader a runner still calls itself running, although it cannot make progress.
         const isKnown = state === "stopped" || (!isStale && (state !== "running" || led.length > 0));
         const text = isKnown ? state : "unknown";
         const failures: Cell = quarantined ? { text: count(quarantined), tone: "alarm" } : 0;
         const age: Cell = isStale ? { text: ago(ageMs), tone: "warn" } : "";
-        return [name, { text, tone: TONES[text] ?? "warn" }, isStale ? "unknown" : lag(position), isStale ? lastKnown(count(quarantined), true) : failures, age];
+        return [name, { text, tone: TONES[text] ?? "warn" }, isStale ? "unknown" : lag(position, lagMs), isStale ? lastKnown(count(quarantined), true) : failures, age];
       });
   });
 
@@ -133,7 +134,7 @@
 </section>
 <section>
   <h2>Projections</h2>
-  <p class="faint">A projection builds a read model, and quarantines events that it cannot apply.</p>
+  <p class="faint">A projection builds a read model, and quarantines events that it cannot apply. Lag counts the events after its position, and shows how long the oldest has waited.</p>
   <Table
     name="Projections"
     head={["name", "state", "lag", "quarantined", "as of"]}

@@ -100,14 +100,20 @@ class HandlerCommandsIT {
       Invocation.of("handler retry mail c" + target).assertFails(4, "not stuck");
 
       down.set(false);
+      Invocation.of("handler retry mail" + target).assertFails(2, "or --all");
+      Invocation.of("handler retry mail a --all" + target).assertFails(2, "or --all");
+      Invocation.of("handler retry mail --all --skip" + target).assertFails(2, "discards");
+      Invocation.of("handler retry male --all" + target).assertFails(4, "[mail]");
       Invocation.of("handler retry mail a" + target).success();
       Invocation.of("handler retry mail b --skip" + target).success();
       Await.until("both streams", () -> sent.containsAll(List.of("ann", "bob")));
       handler.close();
       assertThat(sent).hasSize(2);
+      assertThat(Invocation.of("handler retry mail --all" + target).success())
+          .contains("Nothing is stuck");
       store.append("c", ExpectedRevision.ANY, List.of(new Opened("cy")));
       assertThat(Invocation.of("handler list -o json" + target).success())
-          .contains("\"lag\":1,\"leased\":false");
+          .contains("\"lag\":1,\"leased\":false", "\"lag_events\":1,", "\"lag_seconds\":");
       Invocation.of("handler reset mail --yes" + target).success();
       assertThat(Invocation.of("handler list -o json" + target).success()).contains("\"lag\":4");
       Invocation.of("handler delete mail --yes" + target).success();
@@ -135,6 +141,12 @@ class HandlerCommandsIT {
                 .remembers(Opened.class))) {
       worker.runOnce(Duration.ZERO);
     }
+    String deadlines = "process deadlines" + target + " notes";
+    assertThat(Invocation.of(deadlines).success()).containsPattern("\nann +late ");
+    assertThat(Invocation.of(deadlines + " --max 0 -o json").success())
+        .contains("\"total\":1,\"deadlines\":[]");
+    assertThat(Invocation.of(deadlines + " --overdue").success()).doesNotContain("ann");
+    assertThat(Invocation.of(deadlines + " bob").success()).doesNotContain("ann");
     String erase = "process erase" + target + " notes";
     Invocation.of(erase + " --yes").assertFails(2, "either the ID of a process or --ended");
     Invocation.of(erase + " --ended").assertFails(1, "not confirmed");
@@ -167,6 +179,8 @@ class HandlerCommandsIT {
       Invocation.of("process skip welcome ann" + target).success();
       worker.runOnce(Duration.ZERO);
       assertThat(worker.stuck()).extracting(Stuck::key).containsExactly("bad", "bob", "cy");
+      assertThat(Invocation.of("process retry welcome --all" + target).success())
+          .contains("every stuck process (3)");
     }
     Invocation.of("process delete welcome-ann --yes" + target).assertFails(4, "dashes");
   }

@@ -186,6 +186,8 @@ class ServedMetricsTest {
     assertThat(events).isGreaterThanOrEqualTo(5);
     assertThat(samples.get("trimaran_events_projection_lag_events{projection=\"balances\"}"))
         .isEqualTo(events - 2);
+    assertThat(samples.get("trimaran_events_projection_lag_seconds{projection=\"balances\"}"))
+        .isNotNegative();
     assertThat(samples.get("kurrentdb_incoming_grpc_calls_total{kind=\"total\"}")).isEqualTo(7);
   }
 }

@@ -7,6 +7,7 @@ import dev.trimaran.cli.stream.EventOptions;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.projection.Projection;
 import java.util.Locale;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -45,7 +46,7 @@ final class RebuildCommand extends ConsoleCommand {
     var state = projector.database.state(projection.name());
     output()
         .result(
-            ExplainCommand.data(state),
+            ExplainCommand.data(state, Map.of()),
             String.format(
                 Locale.ROOT, "%s was rebuilt up to position %d", state.name(), state.position()));
   }

@@ -8,6 +8,7 @@ import dev.trimaran.events.toolkit.process.Stuck;
 import dev.trimaran.events.toolkit.projection.Projection;
 import java.nio.file.Files;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -15,6 +16,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code trimaran proj retry} and {@code trimaran proj skip}. */
 abstract class RetryCommand extends ConsoleCommand {
+  private static final String STREAM = "Name of the quarantined stream.";
   private static final String ORDER =
       "The stream's events are applied after later events of other streams. If several streams"
           + " change the same rows, rebuild the projection afterward.";
@@ -33,16 +35,28 @@ abstract class RetryCommand extends ConsoleCommand {
       },
       footer = {
         "",
-        "Example:",
-        "  trimaran proj retry balances.sql account-7 --db jdbc:sqlite:bank.db"
+        "Examples:",
+        "  trimaran proj retry balances.sql account-7 --db jdbc:sqlite:bank.db",
+        "  trimaran proj retry balances --all --db jdbc:sqlite:bank.db"
       })
   static final class Retry extends RetryCommand {
+    @Parameters(index = "1", arity = "0..1", paramLabel = "STREAM", description = STREAM)
+    @Nullable String stream;
+
+    @Option(names = "--all", description = "Retry all quarantined streams.")
+    boolean all;
+
     @Option(names = "--skip", description = "Skip the event that failed, like the subcommand skip.")
     boolean skip;
 
     @Override
     public void run() {
-      release(skip);
+      WorkerOutput.checkRetry("proj", stream != null, all, skip);
+      if (stream != null) {
+        release(stream, skip);
+      } else {
+        retryAll();
+      }
     }
   }
 
@@ -51,22 +65,44 @@ abstract class RetryCommand extends ConsoleCommand {
       description = {"Continues a quarantined stream without the event that failed.", BY_NAME},
       footer = {"", "Example:", "  trimaran proj skip balances account-7 --db jdbc:sqlite:bank.db"})
   static final class Skip extends RetryCommand {
+    @Parameters(index = "1", paramLabel = "STREAM", description = STREAM)
+    String stream = "";
+
     @Override
     public void run() {
-      release(true);
+      release(stream, true);
     }
   }
 
   @Mixin private final ProjectorOptions projector = new ProjectorOptions();
   @Mixin private final EventOptions connection = new EventOptions();
 
-  @Parameters(index = "1", paramLabel = "STREAM", description = "Name of the quarantined stream.")
-  String stream = "";
+  private boolean isByName() {
+    return (!Files.exists(projector.file) || Files.isDirectory(projector.file))
+        && !projector.file.toString().endsWith(".sql");
+  }
 
-  void release(boolean skip) {
+  void retryAll() {
+    if (isByName()) {
+      String name = projector.file.toString();
+      WorkerOutput.printRequests(
+          output(), name, "stream", projector.database.admin(admin -> admin.retryAll(name)));
+      return;
+    }
+    Projection projection = projector.projection(output());
+    int streams = projector.database.state(projection.name()).quarantined().size();
+    DatabaseOptions.translateErrors(() -> {
+      try (EventLog log = connection.connect().log()) {
+        return projector.projector(log).retryAll(projection);
+      }
+    });
+    projector.database.requireComplete(projection.name());
+    output().result(Map.of("retried", streams), "OK");
+  }
+
+  void release(String stream, boolean skip) {
     String name = projector.file.toString();
-    if ((!Files.exists(projector.file) || Files.isDirectory(projector.file))
-        && !name.endsWith(".sql")) {
+    if (isByName()) {
       Stuck stuck =
           projector.database.admin(admin ->
               WorkerOutput.request(admin, admin.status(name).name(), stream, skip, "proj"));

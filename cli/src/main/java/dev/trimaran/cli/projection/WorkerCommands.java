@@ -8,6 +8,7 @@ import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.process.Stuck;
 import dev.trimaran.events.toolkit.process.WorkerAdmin;
 import dev.trimaran.events.toolkit.process.WorkerStatus;
+import dev.trimaran.events.toolkit.status.Lag;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -35,7 +37,17 @@ public final class WorkerCommands {
 
   /** The command's name, the JSON field of its list, and the word for what can be stuck. */
   private record Kind(
-      String name, String plural, String key, Function<EventLog, WorkerAdmin> admin) {}
+      String name,
+      String plural,
+      String key,
+      boolean hasDeadlines,
+      Function<EventLog, WorkerAdmin> admin) {}
+
+  record Measured(WorkerStatus status, Optional<Lag> lag) {
+    static Measured of(WorkerAdmin admin, WorkerStatus status) {
+      return new Measured(status, WorkerOutput.found(() -> admin.lag(status.name()), ""));
+    }
+  }
 
   private WorkerCommands() {}
 
@@ -73,12 +85,14 @@ public final class WorkerCommands {
     return new Subcommand(
         "handler",
         () -> new Handlers(),
-        leaves(() -> new Kind("handler", "handlers", "stream", WorkerAdmin::handlers)));
+        leaves(() -> new Kind("handler", "handlers", "stream", false, WorkerAdmin::handlers)));
   }
 
   public static Subcommand processes() {
-    Supplier<Kind> kind = () -> new Kind("process", "processes", "process", WorkerAdmin::processes);
+    Supplier<Kind> kind =
+        () -> new Kind("process", "processes", "process", true, WorkerAdmin::processes);
     List<Subcommand> leaves = new ArrayList<>(leaves(kind));
+    leaves.add(Subcommand.leaf("deadlines", () -> new DeadlinesCommand().of(kind)));
     leaves.add(Subcommand.leaf("erase", () -> new EraseCommand().of(kind)));
     return new Subcommand("process", () -> new Processes(), leaves);
   }
@@ -111,17 +125,19 @@ public final class WorkerCommands {
       return connection.call(log -> work.apply(kind().admin().apply(log)));
     }
 
-    Map<String, Object> data(WorkerStatus worker) {
+    Map<String, Object> data(Measured measured) {
+      WorkerStatus worker = measured.status();
       Map<String, Object> data = new LinkedHashMap<>();
       data.put("name", worker.name());
       data.put("position", worker.position());
-      worker.lag().ifPresent(lag -> data.put("lag", lag));
+      measured.lag().ifPresent(lag -> data.put("lag", lag.inputs()));
       data.put("leased", worker.leased());
       data.put("updated", worker.updated().orElseThrow().toString());
       data.put(
           "stuck",
           worker.stuck().stream().map(stuck -> WorkerOutput.data(kind().key(), stuck)).toList());
       WorkerOutput.addProblems(data, kind().key(), worker);
+      measured.lag().ifPresent(lag -> LagOutput.add(data, lag));
       return data;
     }
   }
@@ -142,6 +158,9 @@ public final class WorkerCommands {
       name = "list",
       description = {
         "Lists the workers with their lag, and the numbers of stuck inputs and hung calls.",
+        "LAG counts the waiting events and overdue deadlines, except those of stuck streams or"
+            + " processes, and ~ marks an estimate. OLDEST is how long the oldest input has waited,"
+            + " even if it is stuck.",
         "An idle worker writes no checkpoint. An old checkpoint together with a lag means that the"
             + " application has stopped or cannot reach the log."
       },
@@ -149,11 +168,12 @@ public final class WorkerCommands {
   static final class ListWorkers extends OnLog {
     @Override
     public void run() {
-      List<WorkerStatus> workers = call(WorkerAdmin::list);
+      List<Measured> workers =
+          call(admin -> admin.list().stream().map(each -> Measured.of(admin, each)).toList());
       output()
           .result(
               Map.of(kind().plural(), workers.stream().map(this::data).toList()),
-              table(workers)::print);
+              table(kind(), workers)::print);
     }
   }
 
@@ -164,12 +184,13 @@ public final class WorkerCommands {
   static final class Explain extends OnWorker {
     @Override
     public void run() {
-      WorkerStatus worker = call(this::status);
+      Measured measured = call(admin -> Measured.of(admin, status(admin)));
+      WorkerStatus worker = measured.status();
       output()
           .result(
-              data(worker),
+              data(measured),
               out -> {
-                table(List.of(worker)).print(out);
+                table(kind(), List.of(measured)).print(out);
                 WorkerOutput.printProblems(out, worker);
                 if (!worker.stuck().isEmpty()) {
                   var keys = new Table(kind().key().toUpperCase(Locale.ROOT), "POSITION", "ERROR");
@@ -188,13 +209,9 @@ public final class WorkerCommands {
   }
 
   abstract static class OnStuck extends OnWorker {
-    @Parameters(
-        index = "1",
-        paramLabel = "KEY",
-        description = "Name of the stuck stream, or ID of the stuck process.")
-    String key = "";
+    static final String KEY = "Name of the stuck stream, or ID of the stuck process.";
 
-    void request(boolean skip) {
+    void request(String key, boolean skip) {
       Stuck stuck =
           call(
               admin -> WorkerOutput.request(admin, status(admin).name(), key, skip, kind().name()));
@@ -205,14 +222,34 @@ public final class WorkerCommands {
   @Command(
       name = "retry",
       description = {"Requests that a stuck stream or process be retried now.", STORED},
-      footer = {"", "Example:", EXAMPLE + "retry billing order-7"})
+      footer = {
+        "",
+        "Examples:",
+        EXAMPLE + "retry billing order-7",
+        EXAMPLE + "retry billing --all"
+      })
   static final class Retry extends OnStuck {
+    @Parameters(index = "1", arity = "0..1", paramLabel = "KEY", description = KEY)
+    @Nullable String key;
+
+    @Option(names = "--all", description = "Retry all streams or processes that are stuck.")
+    boolean all;
+
     @Option(names = "--skip", description = "Skip the input that failed, like the subcommand skip.")
     boolean skip;
 
     @Override
     public void run() {
-      request(skip);
+      WorkerOutput.checkRetry(kind().name(), key != null, all, skip);
+      if (key != null) {
+        request(key, skip);
+      } else {
+        List<Stuck> stuck =
+            call(admin ->
+                WorkerOutput.found(
+                    () -> admin.retryAll(name), "trimaran " + kind().name() + " list"));
+        WorkerOutput.printRequests(output(), name, kind().key(), stuck);
+      }
     }
   }
 
@@ -224,9 +261,12 @@ public final class WorkerCommands {
       },
       footer = {"", "Example:", EXAMPLE + "skip billing order-7"})
   static final class Skip extends OnStuck {
+    @Parameters(index = "1", paramLabel = "KEY", description = KEY)
+    String key = "";
+
     @Override
     public void run() {
-      request(true);
+      request(key, true);
     }
   }
 
@@ -275,19 +315,33 @@ public final class WorkerCommands {
     }
   }
 
-  private static Table table(List<WorkerStatus> workers) {
-    var table = new Table("NAME", "POSITION", "LAG", "STUCK", "LEASE", "CHECKPOINT", "HUNG");
-    for (WorkerStatus worker : workers) {
+  private static Table table(Kind kind, List<Measured> workers) {
+    List<String> titles =
+        new ArrayList<>(
+            List.of("NAME", "POSITION", "LAG", "STUCK", "LEASE", "CHECKPOINT", "HUNG", "OLDEST"));
+    if (kind.hasDeadlines()) {
+      titles.add("OVERDUE");
+    }
+    var table = new Table(titles.toArray(String[]::new));
+    for (Measured measured : workers) {
+      WorkerStatus worker = measured.status();
       long ageSeconds =
           Math.max(0, Duration.between(worker.updated().orElseThrow(), Instant.now()).toSeconds());
-      table.row(
-          WorkerOutput.oneLine(worker.name()),
-          worker.position(),
-          worker.lag().isPresent() ? worker.lag().getAsLong() : "unknown",
-          worker.stuck().size(),
-          worker.leased() ? "held" : "free",
-          ageSeconds + "s ago",
-          worker.hung().size());
+      List<Object> cells =
+          new ArrayList<>(
+              List.of(
+                  WorkerOutput.oneLine(worker.name()),
+                  worker.position(),
+                  LagOutput.inputs(measured.lag()),
+                  worker.stuck().size(),
+                  worker.leased() ? "held" : "free",
+                  ageSeconds + "s ago",
+                  worker.hung().size(),
+                  LagOutput.age(measured.lag())));
+      if (kind.hasDeadlines()) {
+        cells.add(LagOutput.overdue(measured.lag()));
+      }
+      table.row(cells.toArray());
     }
     return table;
   }

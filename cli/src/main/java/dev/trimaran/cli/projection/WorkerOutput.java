@@ -7,6 +7,7 @@ import dev.trimaran.events.toolkit.process.WorkerAdmin;
 import dev.trimaran.events.toolkit.process.WorkerStatus;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -40,6 +41,30 @@ final class WorkerOutput {
     output.result(
         data,
         "Requested that %s %s the input at position %s.".formatted(name, action, stuck.position()));
+  }
+
+  static void checkRetry(String command, boolean hasKey, boolean all, boolean skip) {
+    if (hasKey == all) {
+      throw TrimaranException.usage(
+          "pass either one stuck stream or process, or --all",
+          "trimaran " + command + " retry --help");
+    }
+    if (all && skip) {
+      throw TrimaranException.usage(
+          "--skip cannot be combined with --all, because it discards an input",
+          "skip each input with: trimaran " + command + " skip");
+    }
+  }
+
+  static void printRequests(Output output, String name, String field, List<Stuck> stuck) {
+    Map<String, Object> data = new LinkedHashMap<>();
+    data.put("requested", "retry");
+    data.put("stuck", stuck.stream().map(each -> data(field, each)).toList());
+    output.result(
+        data,
+        stuck.isEmpty()
+            ? "Nothing is stuck in " + name + "."
+            : "Requested that %s retry every stuck %s (%s).".formatted(name, field, stuck.size()));
   }
 
   static Map<String, Object> data(String field, Stuck stuck) {

@@ -28,6 +28,10 @@ public final class PostgresOption {
           "--timeout",
           "--output",
           "--skip",
+          "--all",
+          "--overdue",
+          "--lag",
+          "--log-db",
           "--yes",
           "--ended",
           "--force",
@@ -48,6 +52,17 @@ public final class PostgresOption {
               + " $PGPASSWORD or ~/.pgpass.")
   @Nullable String url;
 
+  private String flag = "--db";
+
+  /** Returns the same selection for a command that takes the log's URL in another option. */
+  public static PostgresOption of(CommandSpec command, String flag, String url) {
+    var option = new PostgresOption();
+    option.command = command;
+    option.flag = flag;
+    option.url = url;
+    return option;
+  }
+
   public boolean isSet() {
     return url != null;
   }
@@ -65,7 +80,9 @@ public final class PostgresOption {
     for (OptionSpec option : spec.commandLine().getParseResult().matchedOptions()) {
       if (!ALLOWED_WITH_DATABASE.contains(option.longestName())) {
         throw TrimaranException.usage(
-            option.longestName() + " applies to a Trimaran store and cannot be combined with --db",
+            option.longestName()
+                + " applies to a Trimaran store and cannot be combined with "
+                + flag,
             "put the user and the TLS settings in the URL, and the password in PGPASSWORD");
       }
     }
@@ -90,11 +107,11 @@ public final class PostgresOption {
       throw e.getCause() instanceof SQLException cause
           ? source.explain(cause)
           : TrimaranException.failed(
-              "FAILED", message, "check the database and ?schema=NAME in the URL of --db");
+              "FAILED", message, "check the database and ?schema=NAME in the URL of " + flag);
     }
   }
 
-  private static PostgresEventLog.Builder builder(PostgresSource source, Duration timeout) {
+  private PostgresEventLog.Builder builder(PostgresSource source, Duration timeout) {
     @SuppressWarnings("serial") // It is never serialized.
     var database =
         new PGSimpleDataSource() {
@@ -109,7 +126,8 @@ public final class PostgresOption {
           .createSchema(false)
           .timeout(timeout);
     } catch (IllegalArgumentException e) {
-      throw TrimaranException.usage(String.valueOf(e.getMessage()), "correct --db or --timeout");
+      throw TrimaranException.usage(
+          String.valueOf(e.getMessage()), "correct " + flag + " or --timeout");
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.trimaran.server.dashboard;
 
 import dev.trimaran.cache.node.cluster.RingStatus;
 import dev.trimaran.cache.node.model.CacheStats;
+import dev.trimaran.events.node.log.ProjectionReports;
 import dev.trimaran.server.cache.CacheServer;
 import dev.trimaran.server.events.EventServer;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /** This node's metrics for the dashboard. They are collected on demand, at most once per second. */
 final class NodeReport {
@@ -114,8 +116,17 @@ final class NodeReport {
     next.put("streams", server.parts().heads().streamCount());
     if (streams != null) {
       streams.groups().ifPresent(groups -> next.put("groups", shortened(groups)));
-      next.put("projections", shortened(server.parts().projections().all()));
+      List<ProjectionReports.Report> reports = server.parts().projections().all();
+      next.put(
+          "projections",
+          shortened(reports.stream().map(report -> withLag(report, server)).toList()));
     }
+  }
+
+  private static ObjectNode withLag(ProjectionReports.Report report, EventServer server) {
+    ObjectNode fields = Request.JSON.valueToTree(report);
+    report.lagMs(server.parts().reader()).ifPresent(lagMs -> fields.put("lagMs", lagMs));
+    return fields;
   }
 
   /** Returns as many leading items as fit into {@link #MAX_LIST_BYTES} of JSON. */

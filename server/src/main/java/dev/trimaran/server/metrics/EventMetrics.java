@@ -80,6 +80,14 @@ public final class EventMetrics implements MultiCollector {
             behind,
             labels);
       }
+      report
+          .lagMs(node.reader())
+          .ifPresent(lagMs ->
+              samples.gauge(
+                  "projection_lag_seconds",
+                  "How long the projection's next event had waited at its last report, in seconds.",
+                  lagMs / MILLIS_PER_SECOND,
+                  labels));
     }
   }
 

@@ -4,6 +4,8 @@ import dev.trimaran.events.toolkit.process.HandlerListener;
 import dev.trimaran.events.toolkit.process.ProcessListener;
 import dev.trimaran.events.toolkit.projection.ProjectionListener;
 import dev.trimaran.events.toolkit.status.HungCall;
+import dev.trimaran.events.toolkit.status.Lag;
+import io.micrometer.core.instrument.Clock;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -14,12 +16,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /**
  * The Micrometer meters that report the progress of projections, process managers or handlers. Only
- * one application instance at a time runs each of them. On the other instances, the gauges {@code
- * behind} and {@code stuck} are {@code NaN}, so that they do not trigger alerts.
+ * one application instance at a time runs each of them. On the other instances, the gauges are
+ * {@code NaN}, so that they do not trigger alerts.
  */
 final class ProgressMeters {
 
@@ -38,6 +42,13 @@ final class ProgressMeters {
     this.kind = kind;
   }
 
+  /** An input keeps waiting while an outage prevents reports, so its age grows between them. */
+  private record Measured(Lag lag, long nanos) {
+    double ageSeconds(long nowNanos) {
+      return lag.age().isZero() ? 0 : lag.age().plusNanos(nowNanos - nanos).toMillis() / 1e3;
+    }
+  }
+
   private static final class Meters {
 
     private final Counter events;
@@ -45,6 +56,7 @@ final class ProgressMeters {
     private final MultiGauge hung;
     private volatile double behind = Double.NaN;
     private volatile double stuck = Double.NaN;
+    private volatile Optional<Measured> measured = Optional.empty();
 
     Meters(MeterRegistry registry, String kind, String name) {
       String prefix = "trimaran." + kind;
@@ -66,13 +78,35 @@ final class ProgressMeters {
               .tags(tags)
               .register(registry);
       Gauge.builder(prefix + ".behind", this, meters -> meters.behind)
-          .description("Number of events that have not been read yet")
+          .description("Number of events and overdue deadlines that wait")
           .tags(tags)
           .register(registry);
+      Clock clock = registry.config().clock();
+      Gauge.builder(
+              prefix + ".lag",
+              this,
+              meters -> meters.read(last -> last.ageSeconds(clock.monotonicTime())))
+          .description("How long the oldest event or overdue deadline has waited")
+          .baseUnit("seconds")
+          .tags(tags)
+          .register(registry);
+      if (kind.equals("process")) {
+        Gauge.builder(
+                prefix + ".overdue",
+                this,
+                meters -> meters.read(last -> (double) last.lag().overdueDeadlines()))
+            .description("Number of deadlines that are due and have not been handled")
+            .tags(tags)
+            .register(registry);
+      }
       Gauge.builder(prefix + ".stuck", this, meters -> meters.stuck)
           .description("Number of streams or processes that are set aside after a failure")
           .tags(tags)
           .register(registry);
+    }
+
+    private double read(Function<Measured, Double> value) {
+      return measured.map(value).orElse(Double.NaN);
     }
   }
 
@@ -85,6 +119,11 @@ final class ProgressMeters {
     entry.events.increment(events);
     entry.behind = behind;
     entry.stuck = stuck;
+  }
+
+  private void lagMeasured(String name, Lag lag) {
+    metersFor(name).measured =
+        Optional.of(new Measured(lag, registry.config().clock().monotonicTime()));
   }
 
   private void hanging(String name, List<HungCall> calls) {
@@ -102,6 +141,7 @@ final class ProgressMeters {
     Meters entry = metersFor(name);
     entry.behind = Double.NaN;
     entry.stuck = Double.NaN;
+    entry.measured = Optional.empty();
   }
 
   static ProjectionListener ofProjections(MeterRegistry registry) {
@@ -110,6 +150,11 @@ final class ProgressMeters {
       @Override
       public void progressed(String projection, int events, long behind, int quarantined) {
         meters.progressed(projection, events, behind, quarantined);
+      }
+
+      @Override
+      public void lagMeasured(String projection, Lag lag) {
+        meters.lagMeasured(projection, lag);
       }
 
       @Override
@@ -186,6 +231,11 @@ final class ProgressMeters {
     @Override
     public void progressed(String process, int events, long behind, int stuck) {
       meters.progressed(process, events, behind, stuck);
+    }
+
+    @Override
+    public void lagMeasured(String process, Lag lag) {
+      meters.lagMeasured(process, lag);
     }
 
     @Override

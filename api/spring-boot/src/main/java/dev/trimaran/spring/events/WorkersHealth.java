@@ -5,33 +5,51 @@ import dev.trimaran.events.toolkit.process.ProcessWorker;
 import dev.trimaran.events.toolkit.projection.ProjectionException;
 import dev.trimaran.events.toolkit.projection.Projector;
 import dev.trimaran.events.toolkit.projection.RunningProjection;
+import dev.trimaran.events.toolkit.status.Lag;
 import dev.trimaran.events.toolkit.status.WorkerException;
 import dev.trimaran.spring.health.HealthCheck;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /**
- * Is down if a projection, a process manager or a handler has stopped or hangs. A stuck stream or
- * an outage appears only in the details, because restarting the application would not help.
+ * Is down if a projection, a process manager or a handler has stopped or hangs. A stuck stream, a
+ * lag or an outage appears only in the details, because restarting the application would not help.
  */
-record WorkersHealth(ConfigurableListableBeanFactory beans) implements HealthCheck {
+record WorkersHealth(ConfigurableListableBeanFactory beans, LagDetails lagDetails)
+    implements HealthCheck {
+  WorkersHealth(ConfigurableListableBeanFactory beans) {
+    this(beans, new LagDetails());
+  }
+
   @Override
   public HealthCheck.Result run() {
     Map<String, Optional<? extends Throwable>> failures = new LinkedHashMap<>();
-    all(beans.getBean(RunningHandlers.class).all(), HandlerWorker.class)
-        .forEach((name, worker) -> failures.put("handler " + worker.name(), worker.failure()));
+    Map<String, Supplier<Optional<Lag>>> lags = new LinkedHashMap<>();
+    for (HandlerWorker worker :
+        all(beans.getBean(RunningHandlers.class).all(), HandlerWorker.class).values()) {
+      failures.put("handler " + worker.name(), worker.failure());
+      lags.put("handler " + worker.name(), worker::lag);
+    }
     all(beans.getBean(RunningProjections.class).all(), RunningProjection.class)
-        .forEach((name, worker) -> failures.put("projection " + name, worker.failure()));
+        .forEach((name, worker) -> {
+          failures.put("projection " + name, worker.failure());
+          lags.put("projection " + name, worker::lag);
+        });
     for (ProcessWorker<?, ?> worker :
         all(beans.getBean(RunningProcesses.class).all(), ProcessWorker.class).values()) {
       failures.put("process " + worker.name(), worker.failure());
+      lags.put("process " + worker.name(), worker::lag);
     }
-    Map<String, String> details = new LinkedHashMap<>();
+    Map<String, Object> details = new LinkedHashMap<>();
     failures.forEach((worker, failure) ->
         details.put(worker, failure.map(Throwable::toString).orElse("running")));
+    if (!lags.isEmpty()) {
+      details.put("lag", lagDetails.of(lags));
+    }
     boolean isDown =
         failures.values().stream().flatMap(Optional::stream).anyMatch(WorkersHealth::needsRestart);
     return new HealthCheck.Result(

@@ -55,6 +55,10 @@ class WorkersInSpringTest {
         context.getBean("eventWorkersHealthIndicator", Boot4Indicator.class).health());
   }
 
+  private static double processGauge(ApplicationContext context, String name) {
+    return context.getBean(MeterRegistry.class).get("trimaran.process." + name).gauge().value();
+  }
+
   private static void ring(ApplicationContext context) {
     context.getBean(EventStore.class).append("door", ExpectedRevision.ANY, List.of(new Rung(1)));
   }
@@ -94,13 +98,21 @@ class WorkersInSpringTest {
           Await.until(
               "the age is measured",
               () -> hung.gauges().stream().anyMatch(gauge -> gauge.value() > 0));
+          ring(context);
+          Await.until("both events wait", () -> processGauge(context, "behind") == 2);
+          assertThat(processGauge(context, "lag")).isPositive();
+          assertThat(processGauge(context, "overdue")).isZero();
+          Await.asserted(() ->
+              assertThat(health(context).toString()).contains("lag={process visit={events=2,"));
           answered.complete(true);
+          Await.until("nothing waits", () -> processGauge(context, "lag") == 0);
           Await.until(
               "the hang ends",
               () -> hung.gauges().isEmpty() && health(context).toString().startsWith("UP"));
           WorkerAdmin.processes(context.getBean(EventLog.class)).delete("visit");
           Await.asserted(
               () -> assertThat(health(context).toString()).contains("DOWN", "has stopped"));
+          Await.until("the lag is unknown", () -> Double.isNaN(processGauge(context, "lag")));
         });
   }
 

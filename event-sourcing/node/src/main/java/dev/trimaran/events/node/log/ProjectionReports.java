@@ -2,11 +2,15 @@ package dev.trimaran.events.node.log;
 
 import dev.trimaran.base.port.Clock;
 import dev.trimaran.events.client.log.ReportProjectionRequest;
+import dev.trimaran.events.core.model.Direction;
+import dev.trimaran.events.node.model.EventReader;
 import io.grpc.Status;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -23,6 +27,9 @@ public final class ProjectionReports {
   /** How long a report is kept. */
   static final Duration RETENTION = Duration.ofMinutes(1);
 
+  /** A scavenge may have removed the events at a reported position. */
+  private static final int MAX_SEARCHED_EVENTS = 64;
+
   private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_.-]{0,99}");
 
   /**
@@ -34,7 +41,32 @@ public final class ProjectionReports {
    * @param quarantined the number of streams whose events the projection currently skips
    * @param atMs the arrival time of the report, in milliseconds since 1970
    */
-  public record Report(String name, String state, long position, long quarantined, long atMs) {}
+  public record Report(String name, String state, long position, long quarantined, long atMs) {
+
+    /**
+     * Returns how long the event at the position had waited when the report arrived, or nothing if
+     * that is unknown. The current time would add the interval between reports. May read the disk.
+     */
+    public OptionalLong lagMs(EventReader reader) {
+      if (position < 0 || !reader.isReady()) {
+        return OptionalLong.empty();
+      }
+      if (position >= reader.nextPosition()) {
+        return OptionalLong.of(0);
+      }
+      try {
+        return reader
+            .withoutPayloads()
+            .readAll(position, Direction.FORWARDS, MAX_SEARCHED_EVENTS, 1)
+            .events()
+            .stream()
+            .mapToLong(event -> Math.max(0, atMs - event.created()))
+            .findFirst();
+      } catch (IOException e) {
+        return OptionalLong.empty();
+      }
+    }
+  }
 
   private record StoredReport(Report report, long sinceNanos) {}
 
