@@ -10,7 +10,6 @@ import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.log.Selection;
-import dev.trimaran.events.toolkit.worker.contention.CommandTurn;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * A log for one decision, on which one query also finds events by their late tags. The condition of
  * an append stays as it is, because new events have their tags.
  */
-final class RetaggedLog implements EventLog, CommandTurn.Wrapper {
+final class RetaggedLog implements EventLog {
   private static final int MAX_PAGE_BYTES = 4 << 20;
 
   /** A request costs about as much as this many events, so dense positions are read together. */
@@ -41,11 +40,6 @@ final class RetaggedLog implements EventLog, CommandTurn.Wrapper {
     this.query = query;
     this.tagging = tagging;
     this.audit = audit;
-  }
-
-  @Override
-  public EventLog log() {
-    return log;
   }
 
   @Override

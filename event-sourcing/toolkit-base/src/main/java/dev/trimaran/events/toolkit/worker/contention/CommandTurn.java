@@ -22,11 +22,6 @@ public final class CommandTurn implements AutoCloseable {
    */
   private record Key(EventLog log, String name) {}
 
-  /** A log for one decision, which takes turns with the other decisions on the underlying log. */
-  public interface Wrapper {
-    EventLog log();
-  }
-
   /** Invariant: {@code commands > 0}. */
   private record Contenders(Gate gate, int commands) {}
 
@@ -37,7 +32,7 @@ public final class CommandTurn implements AutoCloseable {
   private final List<Permit> held = new ArrayList<>();
 
   public CommandTurn(EventLog log, Selection scope) {
-    this.log = log instanceof Wrapper wrapper ? wrapper.log() : log;
+    this.log = log;
     this.scope = scope;
   }
 
