@@ -173,6 +173,20 @@ class WindowTest {
   }
 
   @Test
+  void sharesTheCallsBetweenRetriesAndNewEvents() {
+    var shell = handler(4).append(keys("old", 100));
+    shell.log.forEach(
+        event -> shell.backlogs.add(new StoredBacklog(event.key(), event.position(), null, "")));
+    shell.position = 100;
+    assertThat(shell.tick().calls()).hasSize(4);
+    shell.append(keys("new", 100)).tick();
+    for (int round = 0; round < 3; round++) {
+      shell.keys().forEach(shell::succeed);
+    }
+    assertThat(shell.calls()).hasSize(4).filteredOn(call -> call.startsWith("new")).hasSize(2);
+  }
+
+  @Test
   void holdsAQueuedEventBehindADeadlineThatFollowsAnUnreadableEvent() {
     var shell = processes(3).append("a").appendUnreadable("s").append("a", "b").tick();
     assertThat(shell.succeed("a", deadline("a", 15)).tick().calls()).containsExactly("b3");
@@ -184,6 +198,17 @@ class WindowTest {
     assertThat(backlogs(shell)).containsExactly("s1");
     assertThat(shell.checkpoint().coverage().readFrom()).isEqualTo(2);
     assertThat(shell.succeed("a").calls()).containsExactly("a2", "b3");
+  }
+
+  @Test
+  void rereadsAReleasedStreamWhileAnInheritedCallRuns() {
+    var shell = processes(2);
+    shell.log.add(new Item("a", "s", 0, 0, "event", ScriptedShell.event("a", 0).payload()));
+    shell.position = 1;
+    shell.backlogs.add(
+        new StoredBacklog("s", 0, null, "", new Obstacle.UnreadableEvent(0), MissedPrefix.NONE));
+    shell.unfinished.add(Item.untimed("b", 1, new Payload.Resume(null)));
+    assertThat(shell.tick().calls()).containsExactly("a0", "b!");
   }
 
   @Test
