@@ -90,9 +90,10 @@ final class Window {
 
   /** Returns whether another key can be called. Every key in the window needs room to fail. */
   boolean mayAddKey() {
+    int maxKeys = Math.max(Settings.MAX_STUCK, step.concurrency);
     return tenure.mayBeginCall()
         && !tenure.backlogs.isFull()
-        && (isEmpty() || tenure.backlogs.all().size() + queues.size() < Settings.MAX_STUCK);
+        && (isEmpty() || tenure.backlogs.all().size() + queues.size() < maxKeys);
   }
 
   /** Queues an input behind the other inputs of its key, or else calls it. */

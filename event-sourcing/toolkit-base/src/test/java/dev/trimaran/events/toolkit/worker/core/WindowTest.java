@@ -95,6 +95,11 @@ class WindowTest {
   }
 
   @Test
+  void reachesAConcurrencyAboveTheLimitOfStuckKeys() {
+    assertThat(handler(1_024).append(keys("k", 1_100)).tick().calls()).hasSize(1_024);
+  }
+
+  @Test
   void recordsQueuedEventsAtAStop() {
     var shell =
         handler(2).append("a", "a", "a", "b", "c").tick().accept(STOP).succeed("a").succeed("b");
