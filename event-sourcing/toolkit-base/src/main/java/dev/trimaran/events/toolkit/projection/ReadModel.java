@@ -43,6 +43,13 @@ public final class ReadModel {
   private @Nullable RecordedEvent event;
   private boolean effectsSuppressed;
   private int ordinal;
+  private boolean isParallel;
+
+  /**
+   * The first failure in a parallel transaction, which must be repeated even if a handler catches
+   * it.
+   */
+  private @Nullable SQLException conflict;
 
   ReadModel(Connection db, Dialect dialect, Ownership owner, List<String> tables) {
     this.db = db;
@@ -59,6 +66,12 @@ public final class ReadModel {
     event = next;
     effectsSuppressed = suppressEffects;
     ordinal = 0;
+  }
+
+  /** Sets whether other partitions may write during the next transaction. */
+  void setParallel(boolean parallel) {
+    isParallel = parallel;
+    conflict = null;
   }
 
   /** Converts a row of a result to a value. */
@@ -91,6 +104,11 @@ public final class ReadModel {
     }
     statement.addBatch();
     queued++;
+    if (isParallel && dialect == Dialect.H2) {
+      // H2 continues a JDBC batch after a failure, so each statement could wait for the lock
+      // timeout.
+      send();
+    }
   }
 
   /** Runs a query. The result reflects all updates made so far. */
@@ -98,7 +116,7 @@ public final class ReadModel {
     send();
     PreparedStatement statement = prepareCached(sql);
     bind(statement, values);
-    return Database.rows(statement, row::of);
+    return run(unused -> Database.rows(statement, row::of));
   }
 
   /**
@@ -158,6 +176,10 @@ public final class ReadModel {
     return statement.executeUpdate();
   }
 
+  boolean hasConflict() {
+    return conflict != null;
+  }
+
   /** Sends all queued changes to the database. */
   void flush() throws SQLException {
     for (Object[] effect : effects) {
@@ -177,10 +199,25 @@ public final class ReadModel {
     queued = 0;
   }
 
+  private <T> T run(Database.Work<T> statement) throws SQLException {
+    try {
+      return statement.run(db);
+    } catch (SQLException e) {
+      if (isParallel) {
+        conflict = e;
+      }
+      throw e;
+    }
+  }
+
   private void send() throws SQLException {
+    if (conflict != null) {
+      throw conflict;
+    }
     if (queue != null && queued > 0) {
       queued = 0;
-      var unused = queue.executeBatch();
+      PreparedStatement batch = queue;
+      run(unused -> batch.executeBatch());
     }
     queue = null;
   }

@@ -283,21 +283,21 @@ final class ReadModelWriter implements AutoCloseable {
   private @Nullable Exception attemptInParallel(
       List<RecordedEvent> events, long next, @Nullable TransactionStep step, CallMonitor monitor)
       throws SQLException, InterruptedException {
-    WriteGate.Turn first = enter(partition.of() == 1, monitor);
-    try (first) {
+    try (WriteGate.Turn first = enter(partition.of() == 1, monitor)) {
       checkNotClosed(first);
       Exception failure = attemptIn(first, events, next, step, monitor);
       if (!(failure instanceof Conflict)) {
         return failure;
       }
-    }
-    try (WriteGate.Turn second = enter(true, monitor)) {
-      checkNotClosed(second);
-      Exception failure = attemptIn(second, events, next, step, monitor);
-      if (failure == null) {
-        task.gate().recordConflict(first);
+      monitor.pause();
+      try (WriteGate.Turn second = task.gate().enterAgain(first)) {
+        checkNotClosed(second);
+        failure = attemptIn(second, events, next, step, monitor);
+        if (failure == null) {
+          task.gate().recordConflict(first);
+        }
+        return failure;
       }
-      return failure;
     }
   }
 
@@ -367,6 +367,7 @@ final class ReadModelWriter implements AutoCloseable {
     ReadModel rows =
         link.model == null ? new ReadModel(db, dialect, task.owner(), tables) : link.model;
     link.model = rows;
+    rows.setParallel(!turn.isAlone());
     boolean isCommitting = false;
     boolean isReusable = false;
     monitor.onAbandon(() -> {
@@ -400,7 +401,9 @@ final class ReadModelWriter implements AutoCloseable {
     } catch (Exception e) {
       boolean mayConflict =
           !turn.isAlone()
-              && (isCommitting ? Dialect.isRejectedCommit(e) : Dialect.isFromDatabase(e));
+              && (isCommitting
+                  ? Dialect.isRejectedCommit(e)
+                  : rows.hasConflict() || Dialect.isFromDatabase(e));
       boolean mayContinue =
           (mayConflict || !Dialect.isTransient(e)) && db.isValid(VALIDATION_TIMEOUT_SECONDS);
       Database.rollback(db, e);

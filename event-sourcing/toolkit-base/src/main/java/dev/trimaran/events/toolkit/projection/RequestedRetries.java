@@ -86,8 +86,9 @@ final class RequestedRetries implements AutoCloseable {
     }
     QuarantineRetry.Outcome outcome =
         (target, failure) -> {
-          report(failure);
+          // An operator who sees the failure must be able to store a new request.
           remove(Objects.requireNonNull(due.get(target.stream())));
+          report(failure);
         };
     new QuarantineRetry(task, waits, monitor, outcome)
         .run(due.values().stream().map(each -> target(each.stream(), each.skip())).toList());

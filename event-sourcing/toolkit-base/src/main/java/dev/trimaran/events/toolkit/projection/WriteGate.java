@@ -8,6 +8,7 @@ import java.util.Deque;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,11 +71,29 @@ final class WriteGate {
 
   /** Waits for a turn, which the caller must close. */
   Turn enter(boolean alone) {
+    return enter(alone, waiting::addLast);
+  }
+
+  /**
+   * Ends a failed turn, and waits for a turn alone. The new turn goes first, because the waiting
+   * transactions would probably run into the same conflict.
+   */
+  Turn enterAgain(Turn failed) {
+    return enter(
+        true,
+        turn -> {
+          running.remove(failed);
+          failed.durationMs = nowMs() - failed.beganMs;
+          waiting.addFirst(turn);
+        });
+  }
+
+  private Turn enter(boolean alone, Consumer<Turn> enqueue) {
     var turn = new Turn();
     boolean interrupted = false;
     lock.lock();
     try {
-      waiting.add(turn);
+      enqueue.accept(turn);
       while (true) {
         // A thread cannot wait for its own turn, which happens when a simulation nests tasks.
         running.removeIf(each -> each.remainingNanos() <= 0 || each.thread == turn.thread);
@@ -228,10 +247,7 @@ final class WriteGate {
     /** Ends the turn. Any thread may call this method, also repeatedly. */
     @Override
     public void close() {
-      change(() -> {
-        running.remove(this);
-        durationMs = isAlone ? 0 : nowMs() - beganMs;
-      });
+      change(() -> running.remove(this));
     }
   }
 }
