@@ -204,7 +204,8 @@ public final class Projector {
    * readers to the new tables. Readers see no interruption, and {@linkplain Effect side effects}
    * are not repeated. A failed rebuild leaves the active tables unchanged.
    *
-   * @param workers the number of parallel workers, from 1 to 64
+   * @param workers the number of parallel workers, from 1 to 64. The rebuild uses one worker on
+   *     SQLite, and while the workers' transactions conflict
    * @param watcher receives the progress several times per second
    * @throws ProjectionException if a newer version of the projection built the active tables; if a
    *     handler fails for an event that was already applied to the active tables; if the database

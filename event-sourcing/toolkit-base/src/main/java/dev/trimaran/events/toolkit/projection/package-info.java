@@ -31,9 +31,10 @@
  *
  * <p>The main classes, starting with the lowest layer, are as follows. {@code Database} and {@code
  * Dialect} hide the differences between SQLite, H2 and PostgreSQL. {@code ProjectionRegistry}
- * stores owners and checkpoints. {@code ReadModelWriter} applies the events of one partition.
- * {@code OwnedProjection} and {@code LiveProjection} connect a projection to the shared worker, and
- * {@code Rebuild} fills a new generation.
+ * stores owners and checkpoints. {@code ReadModelWriter} applies the events of one partition, and
+ * {@code WriteGate} decides how many partitions write at once. {@code OwnedProjection} and {@code
+ * LiveProjection} connect a projection to the shared worker, and {@code Rebuild} fills a new
+ * generation.
  *
  * <p>See {@code docs/internals/toolkit.md} for details.
  */
