@@ -370,11 +370,7 @@ final class ReadModelWriter implements AutoCloseable {
     rows.setParallel(!turn.isAlone());
     boolean isCommitting = false;
     boolean isReusable = false;
-    monitor.onAbandon(() -> {
-      try (turn) {
-        dialect.abort(db);
-      }
-    });
+    monitor.onAbandon(() -> turn.abort(link, dialect));
     try (var keepAlive = new KeepAlive(db, task.context().options().lease(), isOwner)) {
       if (dialect == Dialect.POSTGRESQL) {
         keepAlive.schedule();

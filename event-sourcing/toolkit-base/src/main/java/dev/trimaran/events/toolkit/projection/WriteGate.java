@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -166,6 +167,7 @@ final class WriteGate {
   final class Turn implements AutoCloseable {
     private final Thread thread = Thread.currentThread();
     private final Condition mayBegin = lock.newCondition();
+    private final AtomicReference<@Nullable Link> borrowed = new AtomicReference<>();
     private boolean hasWaited;
     private boolean isAlone;
     private boolean isConnected;
@@ -217,6 +219,7 @@ final class WriteGate {
       Link kept = takeIdle();
       try {
         Link link = kept == null ? new Link(context.database().open()) : kept;
+        borrowed.set(link);
         change(() -> isConnected = true);
         return link;
       } catch (SQLException e) {
@@ -230,7 +233,8 @@ final class WriteGate {
 
     /** Closes or keeps a connection. A reusable connection has no open transaction. */
     void release(Link link, boolean isReusable) throws SQLException {
-      if (isReusable && !context.database().mayBePooled()) {
+      boolean isAborted = borrowed.getAndSet(null) == null;
+      if (isReusable && !isAborted && !context.database().mayBePooled()) {
         lock.lock();
         try {
           if (idle.isEmpty() || idle.size() + running.size() <= limit()) {
@@ -242,6 +246,18 @@ final class WriteGate {
         }
       }
       link.db.close();
+    }
+
+    /**
+     * Ends the turn of an abandoned call. A released connection may already serve another
+     * partition.
+     */
+    void abort(Link link, Dialect dialect) {
+      boolean isBorrowed = borrowed.compareAndSet(link, null);
+      if (isBorrowed) {
+        dialect.abort(link.db);
+      }
+      close();
     }
 
     /** Ends the turn. Any thread may call this method, also repeatedly. */

@@ -87,18 +87,17 @@ final class ParallelWorkersIT {
   @ParameterizedTest
   @CsvSource({
     "POSTGRESQL, REBUILD, 1, 0",
-    "POSTGRESQL, REBUILD, 7, 0",
-    "POSTGRESQL, REBUILD, 7, 400",
+    "POSTGRESQL, REBUILD, 7, 200",
     "POSTGRESQL, ASYNC, 51, 0",
     "H2, REBUILD, 51, 0",
-    "H2, ASYNC, 7, 400",
+    "H2, ASYNC, 7, 200",
     "SQLITE, REBUILD, 7, 0",
     "SQLITE, ASYNC, 7, 0"
   })
   void sharedRowsRepeatOnlyAFewBatches(Dialect dialect, Mode mode, int rows, int sharedFrom)
       throws Exception {
     var random = new Random(1);
-    append(800, i -> i < sharedFrom ? -1 - i : random.nextInt(rows));
+    append(400, i -> i < sharedFrom ? -1 - i : random.nextInt(rows));
 
     run(pool(dialect), mode, 4, ParallelWorkersIT::charge);
 

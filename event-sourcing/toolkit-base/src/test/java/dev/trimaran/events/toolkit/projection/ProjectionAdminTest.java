@@ -12,6 +12,8 @@ import dev.trimaran.events.toolkit.process.WorkerAdmin;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.status.Lag;
 import dev.trimaran.events.toolkit.subscription.Backoff;
+import dev.trimaran.events.toolkit.worker.WorkerClock;
+import dev.trimaran.events.toolkit.worker.core.Settings;
 import dev.trimaran.testsupport.Await;
 import java.sql.Connection;
 import java.time.Duration;
@@ -92,6 +94,22 @@ final class ProjectionAdminTest {
     assertThat(Projector.admin(database).lag("payments")).isEmpty();
     assertThat(Projector.admin(database, new MemoryEventLog()).lag("payments")).isEmpty();
     assertThatThrownBy(() -> admin.lag("other")).isInstanceOf(IllegalArgumentException.class);
+  }
+
+  @Test
+  void doesNotCountEventsThatAFasterPartitionHasApplied() {
+    append("b", new Paid(1), new Paid(2));
+    var rows = List.of(new CheckpointDetails.Row(2, null), new CheckpointDetails.Row(0, null));
+    assertThat(lagOf(rows)).contains(Lag.NONE);
+
+    append("a", new Paid(3));
+    append("b", new Paid(4), new Paid(5));
+    assertLag(lagOf(List.of(new CheckpointDetails.Row(4, null), rows.getLast())), 2);
+  }
+
+  private Optional<Lag> lagOf(List<CheckpointDetails.Row> rows) {
+    return new StoredProgress(rows, Settings.NEVER)
+        .lag(store.log(), WorkerClock.SYSTEM, List.of("Paid"));
   }
 
   @Test
