@@ -7,6 +7,7 @@ import dev.trimaran.events.toolkit.process.WorkerStatus;
 import dev.trimaran.events.toolkit.projection.ProjectionException;
 import dev.trimaran.events.toolkit.projection.Projector;
 import dev.trimaran.events.toolkit.serialization.SerializationException;
+import dev.trimaran.events.toolkit.status.Lag;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -147,8 +148,14 @@ final class Operator {
     return stuck.reason().contains(SerializationException.class.getSimpleName());
   }
 
-  /** Checks that the idle process manager lists no deadline, because all have expired. */
+  /** Checks that the idle workers report neither a lag nor a deadline, because all have expired. */
   void checkNothingRemains() {
+    for (Shop.Kind kind : world.kinds) {
+      admin(kind)
+          .lag(Shop.NAME)
+          .ifPresent(
+              lag -> world.require(lag.equals(Lag.NONE), "the idle " + kind + " reports " + lag));
+    }
     var pending = admin(Shop.Kind.PROCESS).deadlines(Shop.NAME, Instant.MAX, 10);
     world.require(pending.isEmpty(), "the idle process manager lists the deadlines " + pending);
   }

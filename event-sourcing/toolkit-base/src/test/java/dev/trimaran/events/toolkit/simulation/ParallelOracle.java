@@ -117,7 +117,8 @@ final class ParallelOracle {
     for (int i = 0; i <= world.maxConcurrency; i++) {
       probedOrders.add(world.customers.billNewOrder(world.wall().plusMillis(phaseMs)));
     }
-    world.runFor(phaseMs + Shop.LEASE_MS);
+    world.runFor(
+        phaseMs + 2 * Shop.LEASE_MS); // The holder's clock can be more than a lease behind.
     probedOrders.clear();
     requireFull("the handler's events", call -> call.instance.kind == Shop.Kind.HANDLER);
     requireFull(

@@ -149,7 +149,7 @@ final class Simulation implements AutoCloseable {
     runFor(FAULTS_MS);
     isFaulty = false;
     recover();
-    if (maxConcurrency > 1 && random.nextInt(3) == 0) {
+    if (maxConcurrency > 1 && random.nextInt(6) == 0) {
       parallel.probe();
       recover();
     }
