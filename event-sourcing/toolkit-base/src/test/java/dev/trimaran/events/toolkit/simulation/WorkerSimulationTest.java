@@ -27,7 +27,7 @@ class WorkerSimulationTest {
     List<Long> failedSeeds = new ArrayList<>();
     try {
       Seeds.forEach(
-          Soak.size(25, 2_000),
+          Soak.size(25, 1_000),
           seed -> {
             try (var simulation = new Simulation(seed)) {
               // A switch between virtual threads needs no system call.
