@@ -50,6 +50,9 @@ abstract class LogSession implements Adapter.CallingSession {
   /** The state that the log has, or null if that is unknown. */
   private WorkerLog.@Nullable State savedState;
 
+  /** A request follows its input, so a request before this position concerns a handled input. */
+  private long requestsSince;
+
   private long nextRequest;
   private boolean hasLostLease;
 
@@ -101,8 +104,12 @@ abstract class LogSession implements Adapter.CallingSession {
     Coverage coverage = details.coverage(progress.position(), types).adopt(types, backlogs);
     Waiting waiting = details.waiting(types);
     List<WorkerInput.Retry> requests = new ArrayList<>();
+    requestsSince =
+        backlogs.stream()
+            .mapToLong(StoredBacklog::position)
+            .reduce(toStore(coverage, waiting).readFrom(), Math::min);
     if (!backlogs.isEmpty() || coverage.isReplaying()) {
-      long next = streams.readRequests(0, requests);
+      long next = streams.readRequestsSince(requestsSince, requests);
       requests.forEach(this::requested);
       nextRequest = backlogs.isEmpty() ? 0 : next;
     }
@@ -226,7 +233,10 @@ abstract class LogSession implements Adapter.CallingSession {
     }
     List<WorkerInput.Retry> requests = new ArrayList<>();
     if (readsRequests) {
-      nextRequest = streams.readRequests(nextRequest, requests);
+      nextRequest =
+          nextRequest == 0
+              ? streams.readRequestsSince(requestsSince, requests)
+              : streams.readRequests(nextRequest, requests);
       requests.forEach(this::requested);
       requests.addAll(automaticRetries(WorkerLog.backlogs(previous, WorkerLog.State.EMPTY)));
     } else {

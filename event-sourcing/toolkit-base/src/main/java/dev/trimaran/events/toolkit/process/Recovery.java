@@ -1,5 +1,6 @@
 package dev.trimaran.events.toolkit.process;
 
+import dev.trimaran.events.toolkit.context.EventContext;
 import dev.trimaran.events.toolkit.worker.WorkerClock;
 import dev.trimaran.events.toolkit.worker.core.Item;
 import java.util.LinkedHashSet;
@@ -58,7 +59,10 @@ final class Recovery {
     return recent;
   }
 
-  /** Returns the input that the core delivers when a deadline is due. */
+  /**
+   * Returns the input that the core delivers when a deadline is due. It omits the context to save
+   * memory, and {@link ProcessInstance#resolve} adds that from the step.
+   */
   static Item timer(Deadline deadline) {
     String process = deadline.process();
     var delivery =
@@ -66,7 +70,7 @@ final class Recovery {
             deadline.id(),
             new Input.Expired<>(process, deadline.name()),
             deadline.due(),
-            deadline.cause());
+            EventContext.NONE);
     return new Item(
         process,
         process,

@@ -80,6 +80,7 @@ record WorkerLog(EventLog log, Kind kind, String name) {
   }
 
   private static final int MAX_REQUESTS = 10 * Settings.MAX_STUCK;
+  private static final int FIRST_REQUESTS = 8;
   private static final int MAX_ANNOUNCEMENTS = 1_000;
 
   private static final JsonEvents JSON =
@@ -280,20 +281,35 @@ record WorkerLog(EventLog log, Kind kind, String name) {
   /** Adds the requests from a revision on to a list, and returns the revision to continue from. */
   long readRequests(long from, List<WorkerInput.Retry> requests) {
     // The log may have lost requests that were read, and then reuses their revisions.
-    return read(
-            log,
-            stream("requests"),
-            from,
-            event -> {
-              Request stored = decode(event, Request.class);
-              requests.add(
-                  new WorkerInput.Retry(
-                      stored.stream(),
-                      stored.position(),
-                      Objects.requireNonNullElse(stored.input(), ""),
-                      stored.skip()));
-            })
-        + 1;
+    return read(log, stream("requests"), from, event -> requests.add(retryOf(event))) + 1;
+  }
+
+  /** Like {@link #readRequests}, for the requests that were stored at or after a log position. */
+  long readRequestsSince(long position, List<WorkerInput.Retry> requests) {
+    Read read = Read.stream(stream("requests")).upToDate().backwards().atMost(FIRST_REQUESTS);
+    Page page = log.read(read);
+    long next = page.last() + 1;
+    List<RecordedEvent> events = new ArrayList<>(page.events());
+    while (!page.end() && (events.isEmpty() || events.getLast().position() >= position)) {
+      page =
+          log.read(
+              read.from(page.next())
+                  .atMost(Math.clamp(events.size(), FIRST_REQUESTS, Read.MAX_EVENTS)));
+      events.addAll(page.events());
+    }
+    events.reversed().stream()
+        .filter(event -> event.position() >= position)
+        .forEach(event -> requests.add(retryOf(event)));
+    return next;
+  }
+
+  private static WorkerInput.Retry retryOf(RecordedEvent event) {
+    Request stored = decode(event, Request.class);
+    return new WorkerInput.Retry(
+        stored.stream(),
+        stored.position(),
+        Objects.requireNonNullElse(stored.input(), ""),
+        stored.skip());
   }
 
   /** An old request to skip an event must not apply when the event is delivered again. */

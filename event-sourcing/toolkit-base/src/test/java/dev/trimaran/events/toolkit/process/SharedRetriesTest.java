@@ -127,6 +127,21 @@ class SharedRetriesTest {
   }
 
   @Test
+  void aRestartReadsOnlyTheRequestsSinceItsOldestOpenInput() throws Exception {
+    var old = new WorkerLog.Request("resolved", 0, false, "");
+    new WorkerLog(store.log(), WorkerLog.Kind.PROCESS, "notes")
+        .request(Collections.nCopies(1_000, old), each -> false);
+    failsCall = event -> true;
+    stuckWorker().close();
+    read.set(0);
+    try (var worker = store.worker(definition)) {
+      worker.runOnce(Duration.ZERO);
+      assertThat(worker.stuck()).hasSize(KEYS);
+    }
+    assertThat(read).hasValueLessThan(200);
+  }
+
+  @Test
   void deliversAnEventThatWasUnreadableDuringTheSharedPass() throws Exception {
     failsCall = event -> true;
     failsRouting = new Noted(1, 1)::equals;
