@@ -176,6 +176,20 @@ class LagTest {
   }
 
   @Test
+  @Tag("slow")
+  void reportsALowerBoundInsteadOfLoadingManyDeadlinesThatHaveJustFallenDue() throws Exception {
+    IntStream.range(0, 300).forEach(i -> subscribe("a".repeat(20_000) + i, 30));
+    try (var active = worker(1);
+        var standby = worker(1)) {
+      while (active.runOnce(Duration.ZERO)) {}
+      passDays(30);
+      assertThat(standby.lag()).contains(new Lag(0, 1, Duration.ZERO, true));
+      passDays(1);
+      assertThat(standby.lag()).contains(new Lag(0, 300, Duration.ofDays(1), false));
+    }
+  }
+
+  @Test
   void aStuckProcessAgesAndKeepsItsDeadline() throws Exception {
     subscribe("a", 30);
     drain();
