@@ -26,6 +26,7 @@ import dev.trimaran.testsupport.Await;
 import dev.trimaran.testsupport.PostgresServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -45,7 +46,27 @@ class HandlerCommandsIT {
       manage(
           RemoteEventLog.connect(RemoteConfig.of(cluster.addresses())),
           " --timeout 60 --endpoints " + cluster.addresses());
+      retrySqlProjection(directory, " --timeout 60 --endpoints " + cluster.addresses());
     }
+  }
+
+  private static void retrySqlProjection(Path directory, String store) throws IOException {
+    String model =
+        """
+        -- projection seen
+        CREATE TABLE {seen} (stream TEXT NOT NULL);
+        -- on Opened
+        INSERT INTO {seen} VALUES (NULLIF(:$stream, 'b'));
+        """;
+    Path file = Files.writeString(directory.resolve("seen.sql"), model);
+    String target = store + " --db jdbc:sqlite:" + directory.resolve("seen.db");
+    Invocation.of("proj run --once " + file + target);
+    assertThat(Invocation.of("proj retry --all " + file + target).err()).contains("in quarantine");
+    Files.writeString(file, model.replace("'b'", "''"));
+    Invocation.of("proj retry --all " + file + target).success();
+    Invocation.of("stream append d Opened {}" + store).success();
+    assertThat(Invocation.of("proj explain seen --lag -o json" + target).success())
+        .contains("\"quarantined\":[]", "\"lag\":1,");
   }
 
   @Test

@@ -24,6 +24,7 @@ abstract class LogAdapter implements Adapter {
   final WorkerClock clock;
   private final Settings settings;
   private final List<? extends ProcessListener> listeners;
+  private final DueTimes dueTimes = new DueTimes();
   private LagMeter meter;
   private boolean hasWarned;
 
@@ -55,7 +56,9 @@ abstract class LogAdapter implements Adapter {
     return worker
         .query(core -> core.remaining(nowUs).filter(unused -> core.isActive()))
         .map(remaining -> LagMeter.measure(adapter.log(), adapter.clock, remaining))
-        .or(() -> StoredWorker.read(adapter.streams).flatMap(stored -> stored.lag(adapter.clock)));
+        .or(() ->
+            StoredWorker.read(adapter.streams)
+                .flatMap(stored -> stored.lag(adapter.clock, adapter.dueTimes)));
   }
 
   @Override

@@ -14,7 +14,11 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /** Controls the event handlers or the process managers of a log. */
-record LogAdmin(EventLog log, WorkerLog.Kind kind) implements WorkerAdmin {
+record LogAdmin(EventLog log, WorkerLog.Kind kind, DueTimes dueTimes) implements WorkerAdmin {
+
+  LogAdmin(EventLog log, WorkerLog.Kind kind) {
+    this(log, kind, new DueTimes());
+  }
 
   private Optional<StoredWorker> find(String name) {
     return StoredWorker.read(new WorkerLog(log, kind, name));
@@ -35,17 +39,17 @@ record LogAdmin(EventLog log, WorkerLog.Kind kind) implements WorkerAdmin {
 
   @Override
   public List<WorkerStatus> list() {
-    return all().map(StoredWorker::status).toList();
+    return all().map(each -> each.status(dueTimes)).toList();
   }
 
   @Override
   public WorkerStatus status(String name) {
-    return get(name).status();
+    return get(name).status(dueTimes);
   }
 
   @Override
   public Optional<Lag> lag(String name) {
-    return get(name).lag(WorkerClock.SYSTEM);
+    return get(name).lag(WorkerClock.SYSTEM, dueTimes);
   }
 
   @Override

@@ -57,8 +57,9 @@ record StoredWorker(
     return !progress.owner().isEmpty();
   }
 
-  WorkerStatus status() {
-    OptionalLong lag = lag(WorkerClock.SYSTEM).stream().mapToLong(Lag::inputs).findFirst();
+  WorkerStatus status(DueTimes dueTimes) {
+    OptionalLong lag =
+        lag(WorkerClock.SYSTEM, dueTimes).stream().mapToLong(Lag::inputs).findFirst();
     return new WorkerStatus(
         streams.name(),
         isLeased(),
@@ -73,7 +74,7 @@ record StoredWorker(
             .toList());
   }
 
-  Optional<Lag> lag(WorkerClock clock) {
+  Optional<Lag> lag(WorkerClock clock, DueTimes dueTimes) {
     if (details.types().isEmpty()) {
       return Optional.empty(); // Release 0.4.0 does not record the types of a process manager.
     }
@@ -85,7 +86,11 @@ record StoredWorker(
     boolean awaitsSave =
         isLeased() && details.overdue() != null && nowUs - SAVE_DELAY_US < saved.nextUs();
     try {
-      LongSummaryStatistics due = dueTimes(nowUs, awaitsSave ? MAX_BYTES_BEFORE_SAVE : MAX_BYTES);
+      LongSummaryStatistics due =
+          dueTimes
+              .of(this, awaitsSave ? MAX_BYTES_BEFORE_SAVE : MAX_BYTES)
+              .filter(dueUs -> dueUs <= nowUs)
+              .summaryStatistics();
       return Optional.of(measure(clock, due.getCount(), due.getMin()));
     } catch (LimitedLog.Exhausted e) {
       long atLeast = saved.earliestUs() <= nowUs ? saved.count() + 1 : 0;
@@ -108,15 +113,6 @@ record StoredWorker(
   private Lag measure(WorkerClock clock, long overdue, long earliestUs) {
     var remaining = Remaining.of(coverage(), backlogs, details.waiting(details.types()));
     return LagMeter.measure(streams.log(), clock, remaining.withDeadlines(overdue, earliestUs));
-  }
-
-  private LongSummaryStatistics dueTimes(long nowUs, long maxBytes) {
-    var limited =
-        new WorkerLog(new LimitedLog(streams.log(), maxBytes), streams.kind(), streams.name());
-    return Recovery.activeDeadlines(limited, progress).stream()
-        .mapToLong(deadline -> WorkerClock.micros(deadline.due()))
-        .filter(dueUs -> dueUs <= nowUs)
-        .summaryStatistics();
   }
 
   List<PendingDeadline> deadlines(Instant dueBy, int limit) {

@@ -39,7 +39,8 @@ public interface WorkerAdmin {
 
   /**
    * Measures how far a worker's last checkpoint is behind now. The result is empty for a projection
-   * if this instance has no log, and for a checkpoint of release 0.4.0 that lacks the event types.
+   * if this instance lacks the projection's log, and for a checkpoint of release 0.4.0 that lacks
+   * the event types.
    */
   default Optional<Lag> lag(String name) {
     return Optional.empty();

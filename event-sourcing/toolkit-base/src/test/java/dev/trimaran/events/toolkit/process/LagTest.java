@@ -129,6 +129,9 @@ class LagTest {
     passDays(50);
     subscribe("d", 1);
     assertStoredLag(1, 2, 70);
+    readEvents.set(0);
+    admin.status(NAME);
+    assertThat(readEvents).as("the checkpoint and the waiting event").hasValue(2);
     assertThat(admin.deadlines(NAME, Instant.MAX, 9))
         .extracting(PendingDeadline::process)
         .containsExactly("c", "b", "a");
@@ -136,6 +139,9 @@ class LagTest {
     assertThat(admin.deadlines(NAME, Instant.MAX, 1)).isEqualTo(admin.deadlines(NAME, "c"));
     assertThatThrownBy(() -> admin.deadlines(NAME, Instant.MAX, -1))
         .hasMessageContaining("negative");
+    renewed.complete(true);
+    drain();
+    assertStoredLag(0, 1, 49);
   }
 
   @ParameterizedTest
