@@ -20,6 +20,7 @@ final class CurrentContext<T> {
   }
 
   <R, X extends Throwable> R call(T context, ContextScope.Operation<? extends R, X> work) throws X {
-    return ScopedValue.where(current, context).call(work);
+    // An incremental build sees the base version of Operation, which is not a CallableOp.
+    return ScopedValue.where(current, context).call(work::call);
   }
 }
