@@ -24,6 +24,11 @@ public final class CallThrottle {
 
   private static final int MAX_CAUSES = 16;
 
+  /**
+   * The core enforces the full concurrency. A gate would also count the calls that have timed out.
+   */
+  private static final int UNLIMITED = Integer.MAX_VALUE;
+
   private final int concurrency;
   private final LongSupplier clockMs;
   private final IntConsumer onLowered;
@@ -39,7 +44,7 @@ public final class CallThrottle {
     this.concurrency = concurrency;
     this.clockMs = clockMs;
     this.onLowered = onLowered;
-    this.gate = new Gate(concurrency, RECOVERY);
+    this.gate = new Gate(UNLIMITED, RECOVERY);
     this.limit = concurrency;
   }
 
@@ -100,6 +105,6 @@ public final class CallThrottle {
   private void setLimit(int calls) {
     limit = calls;
     changedMs = clockMs.getAsLong();
-    gate.resize(calls);
+    gate.resize(calls == concurrency ? UNLIMITED : calls);
   }
 }

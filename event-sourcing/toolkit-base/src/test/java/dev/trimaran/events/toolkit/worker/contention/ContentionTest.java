@@ -10,12 +10,14 @@ import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -136,6 +138,31 @@ class ContentionTest {
     nowMs.set(CallThrottle.RECOVERY.toMillis());
     fail(throttle, timeout);
     assertThat(limits).containsExactly(4, 2, 1, 1);
+  }
+
+  @Test
+  void callsThatIgnoreTheirTimeoutDoNotFillTheThrottle() {
+    var throttle = new CallThrottle(2, () -> 0, limit -> {});
+    var begun = new AtomicLong();
+    var result = new CompletableFuture<Boolean>();
+    Supplier<Boolean> hangs =
+        () -> {
+          begun.incrementAndGet();
+          return result.join();
+        };
+    try {
+      for (int calls = 1; calls <= 3; calls++) {
+        Thread thread =
+            Thread.ofPlatform()
+                .start(
+                    new FutureTask<>(
+                        () -> ParallelCall.run(UNTIMED, () -> throttle.run(hangs, each -> null))));
+        Await.until("the call blocks", () -> LockSupport.getBlocker(thread) != null);
+        assertThat(begun).hasValue(calls);
+      }
+    } finally {
+      result.complete(true);
+    }
   }
 
   private static Throwable poolTimeout() throws SQLException {
