@@ -43,6 +43,7 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
 
   private final ProcessAdapter.Setup<S, E> setup;
   private final AtomicBoolean hasThreads = new AtomicBoolean();
+  private final InstantSource clock;
   private final RunningWorker running;
   private volatile Consumer<? super Stuck> onStuck = unused -> {};
 
@@ -69,6 +70,7 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
             handler,
             new CopyOnWriteArrayList<>(),
             stuck -> onStuck.accept(stuck));
+    this.clock = clock;
     WorkerClock clocks = WorkerClock.following(clock, hasThreads::get);
     running =
         new RunningWorker(
@@ -189,10 +191,11 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
     long advances = runner.worker().query(WorkerCore::advances);
     long pages = runner.worker().query(WorkerCore::pages);
     if (isStarted()) {
+      long nowUs = WorkerClock.micros(clock.instant());
       runner.await(
           core ->
               (core.pages() > pages + 1 && !core.isBusy())
-                  || (core.pages() > pages + 2 && !core.readsAhead())
+                  || core.hasFinished(pages + 2, nowUs)
                   || isBlocked(core),
           JOIN_TIMEOUT);
     }

@@ -68,6 +68,14 @@ final class CallCursor extends Cursor {
     return !window.isEmpty();
   }
 
+  /**
+   * Returns the number of pages from the oldest unfinished input's page through the current page.
+   */
+  long unfinishedPages() {
+    Admitted oldest = window.oldest();
+    return oldest == null ? 1 : read.pages() - oldest.read().pages();
+  }
+
   Window window() {
     return window;
   }

@@ -186,6 +186,14 @@ final class Tenure {
     }
   }
 
+  /** See {@link WorkerCore#hasFinished}. */
+  boolean hasFinished(long pages, long dueUs) {
+    return isLoaded()
+        && cursors.getFirst() instanceof CallCursor cursor
+        && step.pages - cursor.unfinishedPages() >= pages
+        && holds.nextTimerUs() > dueUs;
+  }
+
   /** Records that a call is ready, so that a lapsed lease is renewed. */
   void needsLease() {
     wantsCall = true;

@@ -465,9 +465,14 @@ public final class WorkerCore {
     return step.advances;
   }
 
-  /** Returns whether the worker may read a page before it has finished the previous page. */
-  public boolean readsAhead() {
-    return step.concurrency > 1;
+  /**
+   * Returns whether the calls have returned for a number of {@link #pages}, and for the deadlines
+   * that were due at a time before the last of those pages was read.
+   */
+  public boolean hasFinished(long pages, long dueUs) {
+    return step.concurrency == 1
+        ? step.pages > pages
+        : holding().filter(held -> held.tenure().hasFinished(pages, dueUs)).isPresent();
   }
 
   /** Returns how many pages of new events have been read, including empty pages. */

@@ -223,4 +223,15 @@ class WindowTest {
     shell.requests.add(new WorkerInput.Retry("a", 1, "", true));
     assertThat(shell.tick().succeed("a").fail("a").calls()).containsExactly("a2");
   }
+
+  @Test
+  void finishesPagesWhileLaterCallsKeepTheWorkerBusy() {
+    var shell = processes(2).append("a").tick();
+    long pages = shell.core.pages();
+    shell.tick().append("b").tick();
+    assertThat(shell.core.hasFinished(pages, 5)).isFalse();
+    assertThat(shell.succeed("a", deadline("a", 5)).core.hasFinished(pages, 5)).isFalse();
+    assertThat(shell.succeed("a").core.hasFinished(pages, 5)).isTrue();
+    assertThat(shell.calls()).containsExactly("b1");
+  }
 }
