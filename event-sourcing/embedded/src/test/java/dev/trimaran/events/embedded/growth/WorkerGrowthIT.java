@@ -7,6 +7,7 @@ import dev.trimaran.events.toolkit.EventStore;
 import dev.trimaran.events.toolkit.decider.Decider;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
+import dev.trimaran.events.toolkit.memory.ManualClock;
 import dev.trimaran.events.toolkit.process.Action;
 import dev.trimaran.events.toolkit.process.Input;
 import dev.trimaran.events.toolkit.process.ProcessDefinition;
@@ -15,6 +16,7 @@ import dev.trimaran.events.toolkit.process.WorkerAdmin;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.testsupport.Await;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -64,11 +66,34 @@ class WorkerGrowthIT {
             16,
             (log, history, fixture) -> {
               var store = brokenStore(log);
-              var events = new ArrayList<>(List.of(new Noted("yearly"), new Noted("stuck")));
-              IntStream.range(0, history).forEach(i -> events.add(new Noted("ended" + i)));
-              store.append("notes", ExpectedRevision.ANY, events);
+              writeProcesses(store, history);
               drain(store.worker(definition)).close();
               return log.measure(() -> drain(store.worker(definition)).close());
+            })
+        .assertFlat();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void standbyTakesOverAfterACrash(LogKind kind) throws Exception {
+    HistoryGrowth.of(
+            "a failover of a process manager",
+            kind,
+            16,
+            (log, history, fixture) -> {
+              var store = brokenStore(log);
+              var clock = new ManualClock(Instant.now());
+              writeProcesses(store, history);
+              // A worker without threads neither renews nor releases its lease between calls.
+              drain(fixture.closing(store.worker(definition, clock)));
+              store.append("notes", ExpectedRevision.ANY, List.of(new Noted("new")));
+              return log.measure(() -> {
+                var standby = drain(fixture.closing(store.worker(definition, clock)));
+                assertThat(standby.isActive()).isFalse();
+                clock.advance(Duration.ofHours(1));
+                assertThat(drain(standby).isActive()).isTrue();
+                assertThat(standby.stuck()).hasSize(1);
+              });
             })
         .assertFlat();
   }
@@ -135,6 +160,12 @@ class WorkerGrowthIT {
   private EventStore brokenStore(EventLog log) {
     isBroken.set(true);
     return EventStore.over(log, JsonEvents.of(Noted.class));
+  }
+
+  private static void writeProcesses(EventStore store, int ended) {
+    var events = new ArrayList<>(List.of(new Noted("yearly"), new Noted("stuck")));
+    IntStream.range(0, ended).forEach(i -> events.add(new Noted("ended" + i)));
+    store.append("notes", ExpectedRevision.ANY, events);
   }
 
   private static void writeStuckKeys(EventStore store, int history) {
