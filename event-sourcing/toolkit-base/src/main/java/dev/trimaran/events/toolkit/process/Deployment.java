@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param versions see {@link Versions}
  * @param unreadableEvents for each key that is a stream, the time after which deadlines wait
  * @param unreadableStates the processes that are stuck because a call could not read its data
- * @param settled the processes that are catching up, and whose steps before {@code undoneFrom} are
+ * @param settled for processes that are catching up, a position before which their steps are
  *     finished
  * @param waiting set if the followed types are listed as missed only because of waiting events
  */
@@ -34,7 +34,7 @@ record Deployment(
     Map<String, Integer> versions,
     Map<String, Long> unreadableEvents,
     List<String> unreadableStates,
-    List<String> settled,
+    Map<String, Long> settled,
     @Nullable Waiting waiting,
     List<SharedScope> scopes,
     Map<String, MissedPrefix> prefixes) {
@@ -47,15 +47,18 @@ record Deployment(
    * processes.
    */
   static Deployment of(
-      Versions versions, Checkpoint checkpoint, Coverage stored, List<StoredBacklog> backlogs) {
+      Versions versions,
+      Checkpoint checkpoint,
+      Coverage stored,
+      List<StoredBacklog> backlogs,
+      Map<String, Long> settled) {
     Map<String, Long> events = new TreeMap<>();
     List<String> states = new ArrayList<>();
-    List<String> settled = new ArrayList<>();
     for (StoredBacklog backlog : backlogs) {
       switch (backlog.obstacle()) {
         case Obstacle.UnreadableEvent(long holdsAfterUs) -> events.put(backlog.key(), holdsAfterUs);
         case Obstacle.UnreadableState() -> states.add(backlog.key());
-        case Obstacle.None() -> settled.add(backlog.key());
+        case Obstacle.None() -> {}
         case Obstacle.FailedCall() -> {}
       }
     }
@@ -117,6 +120,6 @@ record Deployment(
         scopes.stream()
             .map(each -> new SharedScope(each.types(), each.scope().widen(position)))
             .toList();
-    return new Deployment(versions, events, unreadableStates, List.of(), null, widened, prefixes);
+    return new Deployment(versions, events, unreadableStates, Map.of(), null, widened, prefixes);
   }
 }

@@ -10,7 +10,6 @@ import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -106,17 +105,18 @@ record FinishedSteps(long before, long deliveredBefore, Map<String, Failure> stu
     if (progress.details() != null) {
       delivered = progress.details().missed().values().stream().reduce(delivered, Math::min);
     }
-    Deployment deployment = progress.details() == null ? null : progress.details().deployment();
-    Set<String> settled = deployment == null ? Set.of() : Set.copyOf(deployment.settled());
     for (Stuck each : progress.stuck()) {
       String input =
           progress.details() == null ? null : progress.details().inputs().get(each.key());
       Failure earlier = stuck.get(each.key());
       long position = earlier != null ? earlier.position() : Math.max(before, each.position());
       boolean isStream = each.key().startsWith(RoutingSession.STREAM_PREFIX) && input == null;
+      Long settledBefore = progress.settled().get(each.key());
       if (isStream) {
         delivered = Math.min(delivered, each.position());
-      } else if (!settled.contains(each.key())) {
+      } else if (settledBefore != null) {
+        all.putIfAbsent(each.key(), new Failure(Math.max(before, settledBefore), null));
+      } else {
         all.put(each.key(), new Failure(position, input == null ? null : UUID.fromString(input)));
       }
     }

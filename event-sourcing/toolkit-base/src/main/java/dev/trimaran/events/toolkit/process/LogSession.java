@@ -10,6 +10,7 @@ import dev.trimaran.events.toolkit.worker.CallMonitor;
 import dev.trimaran.events.toolkit.worker.core.Checkpoint;
 import dev.trimaran.events.toolkit.worker.core.Coverage;
 import dev.trimaran.events.toolkit.worker.core.Item;
+import dev.trimaran.events.toolkit.worker.core.Obstacle;
 import dev.trimaran.events.toolkit.worker.core.Result;
 import dev.trimaran.events.toolkit.worker.core.StoredBacklog;
 import dev.trimaran.events.toolkit.worker.core.Task;
@@ -45,6 +46,7 @@ abstract class LogSession implements Adapter.CallingSession {
   // The load sets these fields. The lease's lane uses them only afterward.
   private HistoryReader reader;
   private long undoneFrom;
+  private Map<String, Long> loadedSettled = Map.of();
   private ProcessProgress previous;
 
   /** The state that the log has, or null if that is unknown. */
@@ -120,6 +122,7 @@ abstract class LogSession implements Adapter.CallingSession {
     timers.removeIf(item -> keys.contains(item.key()));
     unfinished.removeIf(item -> keys.contains(item.key()));
     undoneFrom = progress.undoneFrom();
+    loadedSettled = progress.settled();
     previous =
         progress.with(progress.owner(), details.withMissed(toStore(coverage, waiting).missed()));
     boolean isChanged =
@@ -318,7 +321,7 @@ abstract class LogSession implements Adapter.CallingSession {
             own.resuming().stream().map(Stuck::key).toList(),
             hung,
             evidence,
-            Deployment.of(versions, checkpoint, coverage, processes),
+            Deployment.of(versions, checkpoint, coverage, processes, settled(processes)),
             streams.kind() == WorkerLog.Kind.PROCESS ? checkpoint.overdue() : null);
     return new ProcessProgress(
         owner,
@@ -327,5 +330,22 @@ abstract class LogSession implements Adapter.CallingSession {
         undoneFrom,
         Stream.concat(own.stuck().stream(), own.resuming().stream()).toList(),
         details);
+  }
+
+  /**
+   * A process keeps its loaded position until it is resumed, because a later step may be
+   * unfinished.
+   */
+  private Map<String, Long> settled(List<StoredBacklog> processes) {
+    Map<String, Long> settled = new TreeMap<>();
+    for (StoredBacklog process : processes) {
+      Long loaded = loadedSettled.get(process.key());
+      if (process.obstacle() instanceof Obstacle.None) {
+        settled.put(process.key(), undoneFrom);
+      } else if (loaded != null && process.reason() == null) {
+        settled.put(process.key(), loaded);
+      }
+    }
+    return settled;
   }
 }

@@ -113,6 +113,12 @@ record ProcessProgress(
     return Math.min(deadlinesFrom, undoneFrom);
   }
 
+  /** See {@link Deployment#settled}. */
+  Map<String, Long> settled() {
+    Deployment deployment = details == null ? null : details.deployment();
+    return deployment == null ? Map.of() : deployment.settled();
+  }
+
   /** Returns the evidence of the next checkpoint, which lets it fall back to this one. */
   Evidence evidenceForNext(
       List<StoredBacklog> nextBacklogs,

@@ -16,7 +16,9 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import org.junit.jupiter.api.Test;
+import java.util.function.Predicate;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A process whose queued events a stop has recorded is not stuck, so its commands are finished. */
 class StopWithQueuedEventsTest {
@@ -57,8 +59,23 @@ class StopWithQueuedEventsTest {
     return LogWorkers.of(definition, log, EVENTS, new WorkerClock(() -> 0, TIME));
   }
 
-  @Test
-  void repeatsNoCommandWhoseEventsAreTruncated() {
+  private static void runUntil(Worker worker, Predicate<WorkerCore> condition) {
+    for (int jobs = 0; jobs < 1_000 && !worker.query(condition::test); jobs++) {
+      Objects.requireNonNull(worker.take(true)).run(0);
+    }
+  }
+
+  private void stopAfterTheLoad() {
+    Worker worker = newWorker();
+    worker.tick();
+    runUntil(worker, core -> core.handledBefore() >= 0);
+    worker.accept(new WorkerInput.Close(true));
+    runUntil(worker, WorkerCore::isClosed);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2})
+  void repeatsNoCommandWhoseEventsAreTruncated(int holdersWithoutCalls) {
     EventStore.over(log, EVENTS)
         .append(
             "order", ExpectedRevision.ANY, List.of(new Billed(1), new Billed(2), new Billed(3)));
@@ -66,10 +83,11 @@ class StopWithQueuedEventsTest {
       Worker worker = newWorker();
       onCommand = () -> worker.accept(new WorkerInput.Close(true));
       worker.tick();
-      for (int jobs = 0; jobs < 1_000 && !worker.query(WorkerCore::isClosed); jobs++) {
-        Objects.requireNonNull(worker.take(true)).run(0);
-      }
+      runUntil(worker, WorkerCore::isClosed);
       log.truncate("notes", start);
+      for (int i = 0; start < 3 && i < holdersWithoutCalls; i++) {
+        stopAfterTheLoad();
+      }
     }
     assertThat(executed).containsExactly(1, 2, 3);
   }
