@@ -30,6 +30,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -292,5 +293,62 @@ class ErasedDataIT {
         .events()
         .forEach(event -> last.put(event.stream(), event));
     assertThat(last.values()).noneMatch(ErasedDataIT::hasEmail);
+  }
+
+  /**
+   * The process is in the newest snapshot, in the older snapshot, or only in replaced snapshots.
+   */
+  @Test
+  void erasingAProcessRemovesItsDeadlinesFromAllSnapshots() throws Exception {
+    var admin = WorkerAdmin.processes(log);
+    for (int laterSnapshots = 0; laterSnapshots <= 2; laterSnapshots++) {
+      String name = "plan" + laterSnapshots;
+      var definition =
+          ProcessDefinition.of(
+                  name,
+                  Decider.<Input<Billed>, Integer, Action>of(
+                      0, (input, state) -> remind(input), (state, action) -> state))
+              .follows(Billed.class, event -> event.customer().split(" ", -1)[0])
+              .fromNow();
+      try (var worker = store.worker(definition)) {
+        bill(worker, List.of());
+        bill(worker, List.of(new Billed("bob"), new Billed("ada")));
+        List<Billed> enoughForASnapshot = Collections.nCopies(16, new Billed("eve"));
+        bill(worker, enoughForASnapshot);
+        bill(worker, List.of(new Billed("ada leaves")));
+        for (int i = 0; i < laterSnapshots; i++) {
+          bill(worker, enoughForASnapshot);
+        }
+      }
+      if (laterSnapshots == 1) {
+        admin.eraseEnded(name, false);
+      } else {
+        admin.erase(name, "ada", false);
+      }
+    }
+    LogFixture.scavenge(log);
+    assertThat(log.read(Read.matching(EventQuery.ALL).atMost(Read.MAX_EVENTS)).events())
+        .filteredOn(ErasedDataIT::hasEmail)
+        .extracting(RecordedEvent::stream)
+        .isEmpty();
+  }
+
+  private static List<Action> remind(Input<Billed> input) {
+    return List.of(
+        switch (((Input.Happened<Billed>) input).event().customer()) {
+          case "ada" -> new Action.Remind(EMAIL, Duration.ofDays(1));
+          case "ada leaves" -> new Action.End();
+          default -> new Action.Remind("pay", Duration.ofDays(1));
+        });
+  }
+
+  private void bill(ProcessWorker<?, ?> worker, List<Billed> events) throws InterruptedException {
+    if (!events.isEmpty()) {
+      store.append("bills", ExpectedRevision.ANY, events);
+    }
+    boolean hasAdvanced;
+    do {
+      hasAdvanced = worker.runOnce(Duration.ZERO);
+    } while (hasAdvanced);
   }
 }

@@ -164,6 +164,19 @@ final class DeadlineSnapshots {
         : null;
   }
 
+  /** Truncates a slot before a new start, which also stops the writer of an unfinished snapshot. */
+  Slot clear(Slot slot) {
+    ProposedEvent start = JSON.write(UUID.randomUUID(), new Start(), EventContext.NONE);
+    AppendResult result =
+        streams.log().append(Append.to(slot.stream(), ExpectedRevision.ANY, List.of(start)));
+    if (!(result instanceof AppendResult.Written written)) {
+      return slot; // The stream is permanently deleted.
+    }
+    long revision = written.revisions().getFirst();
+    streams.log().truncate(slot.stream(), revision);
+    return new Slot(slot.stream(), revision, null);
+  }
+
   /** Appends a part, idempotently. Returns false if another instance has written to the slot. */
   boolean write(Draft draft, Part part) {
     if (part.index() == 0) {

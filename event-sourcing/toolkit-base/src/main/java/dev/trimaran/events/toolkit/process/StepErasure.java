@@ -88,6 +88,7 @@ final class StepErasure {
       }
       boolean isDone = tryErase(history);
       if (isDone) {
+        new DeadlineErasure(streams, process::equals).run();
         return result();
       }
     }
@@ -109,6 +110,8 @@ final class StepErasure {
       throw new IllegalArgumentException(
           "the log has no process manager named " + streams.name() + ": check the name");
     }
+    // A set of the ended processes would take unbounded memory.
+    new DeadlineErasure(streams, process -> true).run();
     return result();
   }
 

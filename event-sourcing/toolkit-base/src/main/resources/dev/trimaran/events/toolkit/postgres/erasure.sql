@@ -90,15 +90,17 @@ BEGIN
 END $fn$;
 
 -- Returns the deleted and truncated events in a range of positions, and their snapshots, unless they
--- are erased. Workers read their own records by queries, and can skip only erased steps.
+-- are erased. Workers read their own records by queries, and can skip only erased steps. No query
+-- reads a snapshot of deadlines, and a replaced one may list the deadlines of an erased process.
 CREATE OR REPLACE FUNCTION {schema}.find_deleted(low bigint, high bigint)
 RETURNS bigint[] LANGUAGE plpgsql STABLE AS $fn$
 BEGIN
   RETURN ARRAY(SELECT e.position FROM {schema}.events e
     WHERE e.position BETWEEN low AND high AND (e.data <> '' OR e.metadata <> '{"$shredded":true}')
-      AND NOT (e.stream ~ '^(process|handler):' AND e.type || '' ~ '^(Trimaran|ProcessProgress$)')
+      AND NOT (e.stream ~ '^(process|handler):' AND e.type || '' ~ '^(Trimaran(?!Deadlines$)|ProcessProgress$)')
       AND (e.revision < (SELECT truncate_before FROM {schema}.stream_limits WHERE stream = e.stream)
-        OR CASE WHEN e.type = 'Snapshot' THEN {schema}.is_stale_snapshot(e) END));
+        OR CASE WHEN e.type = 'Snapshot' THEN {schema}.is_stale_snapshot(e)
+          WHEN e.type = 'TrimaranDeadlines' THEN e.revision <= {schema}.last_hidden(e.stream) END));
 END $fn$;
 
 -- Erases the result of find_deleted, including the metadata, and returns the number of events.

@@ -294,4 +294,18 @@ class DeadlineSnapshotsTest {
     assertThat(stepsReadByARestart()).isLessThan(20);
     assertThat(expireAll()).containsExactly("a pay");
   }
+
+  @Test
+  void anErasureStopsAnUnfinishedSnapshotAndKeepsRestartsCheap() throws Exception {
+    run(new Reminded("a", "pay", 1), new Reminded("erased", "pay", 1));
+    addHistory();
+    var snapshots = new DeadlineSnapshots(streams);
+    var draft = Objects.requireNonNull(snapshots.begin(snapshots.slots().getLast()));
+    WorkerAdmin.processes(log.current).erase("plan", "erased", true);
+    var header = new DeadlineSnapshots.Header(draft.start(), 0, Map.of(), 1, 0);
+
+    assertThat(snapshots.write(draft, new DeadlineSnapshots.Part(header, 0, List.of()))).isFalse();
+    assertThat(stepsReadByARestart()).isLessThan(20);
+    assertThat(expireAll()).containsExactly("a pay");
+  }
 }
