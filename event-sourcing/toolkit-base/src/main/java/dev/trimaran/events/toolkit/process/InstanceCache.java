@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class InstanceCache<S, E> {
 
   /** The limit on the estimated total size of the cached instances, in bytes. */
-  static final long MAX_BYTES = 32 << 20;
+  static final long MAX_BYTES = Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 8);
 
   private final Map<String, ProcessInstance<S, E>> cached = new LinkedHashMap<>();
   private long bytes;

@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class ProcessInstance<S, E> {
 
+  /** The estimated memory overhead of an instance and its collections, in bytes. */
+  private static final int INSTANCE_BYTES = 1_500;
+
   private final ProcessDefinition<S, E> definition;
   private final JsonEvents json;
   private final StepHistory history;
@@ -60,7 +63,7 @@ final class ProcessInstance<S, E> {
 
   /** Returns the estimated memory usage in bytes. */
   long bytes() {
-    return history.bytes();
+    return INSTANCE_BYTES + history.bytes();
   }
 
   /** Returns the input to handle. A deadline gets the metadata of the step that has set it. */
