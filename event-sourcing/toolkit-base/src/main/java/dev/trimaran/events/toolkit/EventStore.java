@@ -424,6 +424,10 @@ public final class EventStore implements AutoCloseable {
   public <S, E> ProcessWorker<S, E> worker(ProcessDefinition<S, E> processes, InstantSource clock) {
     var worker = new ProcessWorker<>(processes, log, events, handler, clock);
     extensions.processListeners().forEach(worker::reportingTo);
+    HandlerGroup group = extensions.handlers();
+    if (group != null) {
+      group.addProcess(worker);
+    }
     return worker;
   }
 
@@ -469,11 +473,15 @@ public final class EventStore implements AutoCloseable {
   }
 
   /**
-   * Closes the event handlers and then the log. If a handler calls this method, it cannot save its
-   * last checkpoint.
+   * Closes the started process managers, the event handlers and then the log. If a handler calls
+   * this method, it cannot save its last checkpoint.
    */
   @Override
   public void close() {
+    HandlerGroup group = extensions.handlers();
+    if (group != null) {
+      group.closeProcesses();
+    }
     closeHandlers();
     log.close();
   }
