@@ -85,15 +85,19 @@ final class Customers {
     append(event, release);
   }
 
-  /** Cancels a deadline that is due soon, if there is one. */
-  void payUrgentBill() {
-    for (String order : open) {
-      if (isDueWithin(order, Shop.LEASE_MS / 2) && !isDueWithin(order, Instance.MAX_AHEAD_MS)) {
-        events++;
-        append(new Shop.Paid(order, events, events), Release.FIRST);
-        return;
-      }
-    }
+  /** Returns an order whose last event has set a deadline that is due soon, or null. */
+  @Nullable String urgentOrder() {
+    return orders.stream()
+        .filter(order ->
+            isDueWithin(order, Shop.LEASE_MS / 2) && !isDueWithin(order, Instance.MAX_AHEAD_MS))
+        .filter(order -> world.log.written("order-" + order).getLast().type().equals("Billed"))
+        .findFirst()
+        .orElse(null);
+  }
+
+  void pay(String order) {
+    events++;
+    append(new Shop.Paid(order, events, events), Release.FIRST);
   }
 
   private void append(Shop.Event event, Release release) {

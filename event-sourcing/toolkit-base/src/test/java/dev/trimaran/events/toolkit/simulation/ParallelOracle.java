@@ -83,6 +83,13 @@ final class ParallelOracle {
    * A checkpoint may pass the event of a running call only if it records a backlog or missed types.
    */
   void checkpointed(Instance instance, RecordedEvent stored) {
+    world.require(
+        world.mayLoseLease()
+            || world.has(Fault.TIMEOUT)
+            || running.stream()
+                .noneMatch(
+                    call -> call.instance.kind == instance.kind && !call.instance.equals(instance)),
+        "rule 3: " + instance.name + " takes the lease during a call");
     // A new holder of a process manager can finish the commands of an event before its checkpoint.
     if (instance.kind == Shop.Kind.PROCESS && !world.stopsGracefully()) {
       return;

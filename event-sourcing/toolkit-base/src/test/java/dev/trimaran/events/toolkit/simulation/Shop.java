@@ -69,12 +69,17 @@ final class Shop {
     return number % 4 == 0 ? Metadata.NONE : Metadata.NONE.with("user", "u" + number);
   }
 
-  static Worker newWorker(Instance instance, Simulation world) {
+  private static List<Class<? extends Event>> followedTypes(Release release) {
     List<Class<? extends Event>> types =
         new ArrayList<>(List.of(Billed.class, Paid.class, Signed.class, Closed.class));
-    if (instance.release.followsWaivers()) {
+    if (release.followsWaivers()) {
       types.add(Waived.class);
     }
+    return types;
+  }
+
+  static Worker newWorker(Instance instance, Simulation world) {
+    List<Class<? extends Event>> types = followedTypes(instance.release);
     JsonEvents events = instance.release.events();
     EventLog log = world.log.viewOf(instance);
     Duration lease = Duration.ofMillis(LEASE_MS);

@@ -208,6 +208,19 @@ final class SimulatedLog {
     };
   }
 
+  private void delayLastPage(Instance instance) {
+    String urgent =
+        instance.job().work().followsLog() && world.injects(Fault.LATENCY, 2)
+            ? world.customers.urgentOrder()
+            : null;
+    if (urgent != null) {
+      world.customers.pay(urgent);
+      instance.suspendFor(Shop.LEASE_MS / 2);
+    } else if (world.injects(Fault.LATENCY, 30)) {
+      instance.suspendFor(world.random.nextLong(Shop.LEASE_MS));
+    }
+  }
+
   private <T> T request(Instance instance, Supplier<T> request, EventLogException.Kind lost) {
     instance.faultPoint();
     if (world.nowMs < downUntilMs) {
@@ -216,14 +229,8 @@ final class SimulatedLog {
     }
     T result = request.get();
     // Events are written and deadlines pass while a reply that says "no more events" is on its way.
-    if (instance.kind == Shop.Kind.PROCESS
-        && result instanceof Page page
-        && page.next() >= end()
-        && world.injects(Fault.LATENCY, instance.job().work().followsLog() ? 5 : 30)) {
-      if (instance.job().work().followsLog()) {
-        world.customers.payUrgentBill();
-      }
-      instance.suspendFor(world.random.nextLong(Shop.LEASE_MS));
+    if (instance.kind == Shop.Kind.PROCESS && result instanceof Page page && page.next() >= end()) {
+      delayLastPage(instance);
     }
     instance.faultPoint();
     if (world.injects(Fault.LOST_REPLY, 40)) {
