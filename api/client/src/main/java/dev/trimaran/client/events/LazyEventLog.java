@@ -129,6 +129,11 @@ public final class LazyEventLog implements EventLog {
     return connections.isEmpty() ? List.of() : connections.getLast().addresses();
   }
 
+  @Override
+  public String user() {
+    return connection().log().user();
+  }
+
   /** Has no effect, because all users of the client share this log. */
   @Override
   public void close() {}

@@ -106,6 +106,11 @@ record AuditCheckpoints(EventLog log, Tagging tagging) {
       new HistoryReader(log, tagging.read(1), null).verify(checkpoint.history());
     } catch (LostHistoryException e) {
       return false;
+    } catch (EventLogException e) {
+      if (e.kind() != EventLogException.Kind.DENIED) {
+        throw e;
+      }
+      return false; // The checkpoint was written with other permissions.
     }
     return new TagIndex(log).reaches(checkpoint.index());
   }
@@ -159,7 +164,9 @@ record AuditCheckpoints(EventLog log, Tagging tagging) {
     return all;
   }
 
+  /** A query omits the streams that its user may not read, so a result holds for only one user. */
   private String stream() {
-    return TagIndex.STREAM + ":" + tagging.key();
+    String user = log.user();
+    return TagIndex.STREAM + ":" + tagging.key() + (user.isEmpty() ? "" : ":" + user);
   }
 }

@@ -14,9 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The positions in a range of the log at which an event may match a query through a late tag. */
 final class LateMatches {
-  /** The range ends early if it has more positions, which bounds the memory of a decision. */
-  static final int MAX_POSITIONS = 50_000;
-
   private static final long FIRST_BUDGET = 8;
 
   /** One record of the index can exhaust a budget, so a plan reads small pages. */
@@ -38,7 +35,7 @@ final class LateMatches {
       if (covers(position)) {
         positions.add(position);
       }
-      if (positions.size() > MAX_POSITIONS) {
+      if (positions.size() > maxPositions) {
         positions.removeLast();
       }
       offered++;
@@ -48,13 +45,18 @@ final class LateMatches {
 
   private final EventLog log;
   private final List<LateTag> witnesses;
+
+  /** The range ends early if it has more positions, which bounds the memory of a decision. */
+  private final int maxPositions;
+
   private final long from;
   private long end;
   private final Set<String> types = new TreeSet<>();
   private final Candidates all = new Candidates();
   private boolean needsScan;
 
-  LateMatches(EventLog log, List<LateTag> witnesses, long from, long end) {
+  LateMatches(EventLog log, List<LateTag> witnesses, long from, long end, int maxPositions) {
+    this.maxPositions = maxPositions;
     this.log = log;
     this.witnesses = witnesses;
     this.from = from;
@@ -88,7 +90,7 @@ final class LateMatches {
       }
     }
     collect(new Plan(ofSingleTags, null), hints, Long.MAX_VALUE);
-    if (all.positions.size() == MAX_POSITIONS) {
+    if (all.positions.size() == maxPositions) {
       end = all.positions.last() + 1;
     }
     needsScan = !new TagIndex(log).reaches(hints.index());

@@ -33,9 +33,11 @@ final class RetaggedLog implements EventLog {
   private final EventQuery query;
   private final Tagging tagging;
   private final TagAudit audit;
+  private final int maxPositions;
   private @Nullable LateMatches matches;
 
-  RetaggedLog(EventLog log, EventQuery query, Tagging tagging, TagAudit audit) {
+  RetaggedLog(EventLog log, EventQuery query, Tagging tagging, TagAudit audit, int maxPositions) {
+    this.maxPositions = maxPositions;
     this.log = log;
     this.query = query;
     this.tagging = tagging;
@@ -54,7 +56,8 @@ final class RetaggedLog implements EventLog {
     Page page = log.read(read);
     if (matches == null || !matches.covers(read.from())) {
       AuditFindings findings = audit.upTo(log, page.last());
-      matches = new LateMatches(log, findings.witnesses(), read.from(), page.last() + 1);
+      matches =
+          new LateMatches(log, findings.witnesses(), read.from(), page.last() + 1, maxPositions);
       boolean hasIndex = matches.find(query, findings);
       if (!hasIndex) {
         audit.discard(findings);

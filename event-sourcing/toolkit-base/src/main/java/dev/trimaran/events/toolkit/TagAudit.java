@@ -31,6 +31,7 @@ final class TagAudit {
   private static final int FIRST_PAGES = 10;
   private static final int OLDEST_EVENTS = 100;
   private static final int MAX_RESTARTS = 20;
+  private static final int MAX_LATE_POSITIONS = 50_000;
 
   /** Threads read up to this many new positions at the same time, instead of waiting for a turn. */
   private static final int MAX_UNSHARED_POSITIONS = 100;
@@ -84,7 +85,7 @@ final class TagAudit {
         || query.items().stream().allMatch(item -> item.tags().isEmpty())) {
       return log;
     }
-    return new RetaggedLog(log, query, tagging, this);
+    return new RetaggedLog(log, query, tagging, this, MAX_LATE_POSITIONS);
   }
 
   /** Audits the log up to a position. While no late tag is known, the audit may stop earlier. */

@@ -13,6 +13,7 @@ import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
+import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
 import dev.trimaran.events.toolkit.worker.history.History;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,6 +26,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -47,11 +49,11 @@ record TagIndex(EventLog log) {
   /** A record covers one block of positions, so a writer can find the entries that exist. */
   private static final int BLOCK_POSITIONS = 256;
 
-  /** An event has at most 64 tags, and one of them names the block. */
-  private static final int MAX_HASHES = 63;
+  /** An event has at most 64 tags, and the block takes as many tags as a hash. */
+  private static final int MAX_TAGS = 64;
 
-  /** A server keeps each distinct tag in memory, so their number is limited. */
-  private static final int BUCKETS = 1 << 20;
+  /** A server keeps each distinct tag in memory, and the smallest server holds about 15,000. */
+  private static final int DISTINCT_TAGS = 1 << 12;
 
   private static final int BATCH = 256;
   private static final int ATTEMPTS = 3;
@@ -64,8 +66,8 @@ record TagIndex(EventLog log) {
           : Integer.compare(hash, other.hash);
     }
 
-    private String blockTag() {
-      return "trimaran:late-block:" + position / BLOCK_POSITIONS;
+    private long block() {
+      return position / BLOCK_POSITIONS;
     }
   }
 
@@ -83,8 +85,11 @@ record TagIndex(EventLog log) {
 
   /** Passes the entries with the given hashes to a visitor, until the visitor returns false. */
   void find(Set<Integer> hashes, int pageSize, Predicate<Entry> visitor) {
-    List<String> tags = hashes.stream().map(TagIndex::bucketTag).distinct().toList();
-    visit(tags, 0, pageSize, entry -> !hashes.contains(entry.hash) || visitor.test(entry));
+    visit(
+        List.copyOf(hashes),
+        0,
+        pageSize,
+        entry -> !hashes.contains(entry.hash) || visitor.test(entry));
   }
 
   /** Returns the given entries that the index lacks. */
@@ -98,7 +103,7 @@ record TagIndex(EventLog log) {
       // A query also returns the records of a deleted index, but only until the next scavenge.
       long from = first.events().getFirst().position();
       visit(
-          entries.stream().map(Entry::blockTag).distinct().toList(),
+          entries.stream().map(Entry::block).distinct().map(TagIndex::hashOf).toList(),
           from,
           BATCH,
           entry -> {
@@ -141,22 +146,23 @@ record TagIndex(EventLog log) {
         : ExpectedRevision.exactly(stream.last());
   }
 
-  private static List<ProposedEvent> records(Set<Entry> entries) {
-    Map<String, Map<Integer, List<Long>>> blocks = new TreeMap<>();
+  private List<ProposedEvent> records(Set<Entry> entries) {
+    Map<Long, Map<Integer, List<Long>>> blocks = new TreeMap<>();
     for (Entry entry : entries) {
       blocks
-          .computeIfAbsent(entry.blockTag(), unused -> new TreeMap<>())
+          .computeIfAbsent(entry.block(), unused -> new TreeMap<>())
           .computeIfAbsent(entry.hash, unused -> new ArrayList<>())
           .add(entry.position);
     }
     List<ProposedEvent> records = new ArrayList<>();
+    int maxHashes = (keepsTagsOnDisk() ? MAX_TAGS : MAX_TAGS / 2) - 1;
     blocks.forEach((block, positions) -> {
-      for (var batch : batches(List.copyOf(positions.entrySet()), MAX_HASHES)) {
-        Set<String> tags = new TreeSet<>(Set.of(block));
+      for (var batch : batches(List.copyOf(positions.entrySet()), maxHashes)) {
+        Set<String> tags = new TreeSet<>(tagsOf(hashOf(block)));
         ObjectNode data = JsonMapper.shared().createObjectNode();
         ArrayNode rows = data.putArray("entries");
         for (var hash : batch) {
-          tags.add(bucketTag(hash.getKey()));
+          tags.addAll(tagsOf(hash.getKey()));
           hash.getValue().forEach(rows.addArray().add(hash.getKey())::add);
         }
         records.add(event(TYPE, data, List.copyOf(tags)));
@@ -175,11 +181,15 @@ record TagIndex(EventLog log) {
         tags);
   }
 
-  private void visit(List<String> tags, long from, int pageSize, Predicate<Entry> visitor) {
-    for (List<String> batch : batches(tags, BATCH)) {
-      var query =
-          new EventQuery(
-              batch.stream().map(tag -> new EventQuery.Item(List.of(), List.of(tag))).toList());
+  private void visit(List<Integer> hashes, long from, int pageSize, Predicate<Entry> visitor) {
+    for (List<Integer> batch : batches(hashes, BATCH)) {
+      List<EventQuery.Item> items = new ArrayList<>();
+      for (int hash : batch) {
+        // A wrapper or an import can hide which kind of log the writer had.
+        items.add(new EventQuery.Item(List.of(), singleTag(hash)));
+        items.add(new EventQuery.Item(List.of(), pairOfTags(hash)));
+      }
+      var query = new EventQuery(items);
       Read read = Read.matching(query).upToDate().from(from).atMost(pageSize);
       Page page;
       do {
@@ -220,8 +230,28 @@ record TagIndex(EventLog log) {
     return Read.stream(STREAM).upToDate().atMost(1);
   }
 
-  private static String bucketTag(int hash) {
-    return "trimaran:late:" + hash % BUCKETS;
+  private static int hashOf(long block) {
+    return LateTag.hash("block", Long.toString(block));
+  }
+
+  private boolean keepsTagsOnDisk() {
+    return log instanceof PostgresEventLog;
+  }
+
+  private List<String> tagsOf(int hash) {
+    return keepsTagsOnDisk() ? singleTag(hash) : pairOfTags(hash);
+  }
+
+  private static List<String> singleTag(int hash) {
+    return List.of("trimaran:late-hash:" + hash);
+  }
+
+  /** Returns a tag for each half of a hash. About one in 4,000 unrelated records has both tags. */
+  private static List<String> pairOfTags(int hash) {
+    return Stream.of(hash % DISTINCT_TAGS, hash / DISTINCT_TAGS)
+        .distinct()
+        .map(half -> "trimaran:late:" + half)
+        .toList();
   }
 
   private static <T> List<List<T>> batches(List<T> all, int size) {

@@ -39,6 +39,7 @@ class TagAuditTest {
   record Booked(int seat, String guest) {}
 
   private static final int EVENTS = 3_000;
+  private static final int FEW_EVENTS = 1_100;
   private static final int SAMPLE = 400;
   private static final JsonEvents OLD =
       JsonEvents.of(Booked.class).tagged(Booked.class, e -> List.of("seat:" + e.seat()));
@@ -155,9 +156,9 @@ class TagAuditTest {
 
   @Test
   void theRecordsContainNoTagsAndTheSerializerSkipsThem() {
-    writeGuests(EVENTS);
+    writeGuests(FEW_EVENTS);
     seats(start(NEW), "seat:1");
-    assertThat(stored().stream().skip(EVENTS))
+    assertThat(stored().stream().skip(FEW_EVENTS))
         .isNotEmpty()
         .allSatisfy(record -> {
           assertThat(OLD.read(record)).isEmpty();
@@ -179,10 +180,10 @@ class TagAuditTest {
 
   @Test
   void aNewVersionReusesTheIndex() {
-    writeGuests(EVENTS);
+    writeGuests(FEW_EVENTS);
     seats(start(NEW), "seat:1");
     long last = memory.read(Read.stream(TagIndex.STREAM)).last();
-    assertFinds(start(NEW.tagVersion(2)), "guest:g7", 7, EVENTS + SAMPLE);
+    assertFinds(start(NEW.tagVersion(2)), "guest:g7", 7, FEW_EVENTS + SAMPLE);
     assertThat(memory.read(Read.stream(TagIndex.STREAM)).last()).isEqualTo(last);
   }
 
@@ -232,7 +233,7 @@ class TagAuditTest {
 
   @Test
   void closingStopsTheReview() {
-    writeGuests(EVENTS);
+    writeGuests(FEW_EVENTS);
     seats(start(OLD), "seat:1");
     var audit = new TagAudit(log, OLD, nanos::get);
     seats(audit, "seat:1");
@@ -269,7 +270,7 @@ class TagAuditTest {
 
   @Test
   void aTransactionTakesOverFromAThreadThatWaitsForItsConnection() {
-    writeGuests(EVENTS);
+    writeGuests(FEW_EVENTS);
     TagAudit audit = start(NEW);
     beforeRead =
         read -> {
@@ -284,14 +285,14 @@ class TagAuditTest {
 
   @Test
   void aRollbackCausesNoPass() {
-    writeGuests(EVENTS);
+    writeGuests(FEW_EVENTS);
     MemoryEventLog transaction = copy(stored());
     EventStore.over(transaction, NEW)
         .append("box", ExpectedRevision.ANY, List.of(new Booked(0, "bob")));
     TagAudit audit = start(NEW);
     assertThat(seats(audit, transaction, "guest:bob")).hasSize(1);
-    write(OLD, EVENTS, EVENTS + 1, seat -> "ann");
-    assertFinds(audit, "guest:ann", EVENTS, 30);
+    write(OLD, FEW_EVENTS, FEW_EVENTS + 1, seat -> "ann");
+    assertFinds(audit, "guest:ann", FEW_EVENTS, 130);
   }
 
   @Test
@@ -306,7 +307,7 @@ class TagAuditTest {
 
   @Test
   void aSlowPassWithoutLateTagsFinishesInTheBackground() {
-    writeGuests(13_000);
+    writeGuests(11_000);
     beforeRead = read -> nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
     TagAudit audit = start(OLD);
     assertFinds(audit, "seat:1", 1, 10_000 + SAMPLE);
@@ -316,25 +317,42 @@ class TagAuditTest {
 
   @Test
   void entriesThatOverflowDuringAnOutageAreIndexedAfterward() {
-    writeGuests(AuditFindings.MAX_PENDING + EVENTS);
+    writeGuests(EVENTS);
+    int tags = AuditFindings.MAX_PENDING / 2_000 + 1;
+    JsonEvents many =
+        OLD.tagged(
+            Booked.class,
+            e -> IntStream.range(0, tags).mapToObj(i -> "guest:" + i + e.guest()).toList());
     appendFailure = EventLogException.Kind.UNAVAILABLE;
-    TagAudit audit = start(NEW);
-    assertThat(seats(audit, "guest:g7")).containsExactly(7L);
+    TagAudit audit = start(many);
+    assertThat(seats(audit, "guest:0g7")).containsExactly(7L);
+    assertThat(audit.upTo(log, 0).gap()).isNotNull();
     appendFailure = null;
     nanos.addAndGet(TimeUnit.MINUTES.toNanos(1));
     finish(audit);
-    assertFinds(audit, "guest:g7", 7, 5);
-    assertFinds(start(NEW), "guest:g20999", 20_999, SAMPLE);
+    assertFinds(audit, "guest:0g7", 7, 10);
+    assertFinds(start(many), "guest:0g1999", 1_999, EVENTS / 2);
+    assertThat(
+            stored().stream()
+                .skip(EVENTS)
+                .flatMap(record -> record.event().tags().stream())
+                .distinct()
+                .count())
+        .as("tags that a server would keep in memory")
+        .isLessThanOrEqualTo(4_096);
   }
 
   @Test
   void returnsMoreMatchesThanADecisionKeepsInMemory() {
-    int count = LateMatches.MAX_POSITIONS + 100;
+    int count = FEW_EVENTS;
     write(NEW, 0, 10, seat -> "ann");
     write(OLD, 10, count - 10, seat -> "ann");
     write(NEW, count - 10, count, seat -> "ann");
     TagAudit audit = start(NEW);
-    assertThat(seats(audit, "guest:ann"))
+    EventQuery query = Query.tagged("guest:ann").in(OLD);
+    var retagged = new RetaggedLog(log, query, new Tagging(NEW, NEW.taggedTypes()), audit, 500);
+    assertThat(all(retagged, query))
+        .map(RecordedEvent::revision)
         .isEqualTo(IntStream.range(0, count).asLongStream().boxed().toList());
     eventsRead.set(0);
     assertThat(seats(audit, "guest:ann", "seat:77")).containsExactly(77L);
@@ -371,7 +389,7 @@ class TagAuditTest {
   @Test
   void anErasureCausesNoPassAndItsReplacementKeepsALateTag() {
     JsonEvents untagged = JsonEvents.of(Booked.class).subject(Booked.class, Booked::guest);
-    write(untagged, 0, EVENTS, seat -> "g" + seat);
+    write(untagged, 0, FEW_EVENTS, seat -> "g" + seat);
     JsonEvents replacing =
         NEW.forgotten(Booked.class, erased -> new Booked((int) erased.revision(), "nobody"));
     seats(start(replacing), "seat:1");

@@ -102,6 +102,15 @@ public interface EventLog extends AutoCloseable {
     return List.of();
   }
 
+  /**
+   * Returns the name of the user whose permissions filter the results of queries, or an empty
+   * string if there is no such user or the name is unknown. A log that wraps another log should
+   * delegate this method, because each user needs a separate audit of tags.
+   */
+  default String user() {
+    return "";
+  }
+
   /** Closes all connections. No data is lost, because acknowledged events are already durable. */
   @Override
   void close();

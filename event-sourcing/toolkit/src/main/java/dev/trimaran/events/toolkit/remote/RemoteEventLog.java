@@ -84,6 +84,7 @@ public final class RemoteEventLog implements EventLog {
   private final RetryingCalls calls;
   private final Deletions deletions;
   private final Duration timeout;
+  private final String user;
 
   /**
    * The length of the longest log that any node has reported to this client, in events. A node must
@@ -99,7 +100,9 @@ public final class RemoteEventLog implements EventLog {
   private final AtomicReference<History> history =
       new AtomicReference<>(new History(0, new AtomicLong()));
 
-  private RemoteEventLog(NodeChannels nodes, Duration timeout, Duration attemptTimeout) {
+  private RemoteEventLog(
+      NodeChannels nodes, Duration timeout, Duration attemptTimeout, String user) {
+    this.user = user;
     this.nodes = nodes;
     this.calls = new RetryingCalls(nodes, Timeouts.clamp(attemptTimeout));
     this.deletions = new Deletions(calls);
@@ -121,7 +124,11 @@ public final class RemoteEventLog implements EventLog {
    * Creates a client with the given configuration. The connection is established on the first call.
    */
   public static RemoteEventLog connect(RemoteConfig config) {
-    return new RemoteEventLog(NodeChannels.of(config), config.timeout(), config.attemptTimeout());
+    return new RemoteEventLog(
+        NodeChannels.of(config),
+        config.timeout(),
+        config.attemptTimeout(),
+        config.login().map(RemoteConfig.Login::user).orElse(""));
   }
 
   /**
@@ -135,7 +142,7 @@ public final class RemoteEventLog implements EventLog {
     Checks.argument(!channels.isEmpty(), "at least one channel is required");
     Checks.argument(timeout.isPositive(), "the timeout must be positive");
     return new RemoteEventLog(
-        NodeChannels.over(channels), timeout, timeout.dividedBy(channels.size()));
+        NodeChannels.over(channels), timeout, timeout.dividedBy(channels.size()), "");
   }
 
   /** A call obtains the history first, so that a late response cannot affect a newer history. */
@@ -287,6 +294,11 @@ public final class RemoteEventLog implements EventLog {
   @Override
   public List<String> endpoints() {
     return nodes.endpoints();
+  }
+
+  @Override
+  public String user() {
+    return user;
   }
 
   @Override
