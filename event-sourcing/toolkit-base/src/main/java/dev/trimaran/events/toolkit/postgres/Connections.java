@@ -2,6 +2,7 @@ package dev.trimaran.events.toolkit.postgres;
 
 import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.log.EventLogException.Kind;
+import dev.trimaran.events.toolkit.worker.contention.ParallelCall;
 import dev.trimaran.events.toolkit.worker.contention.Permit;
 import dev.trimaran.events.toolkit.worker.contention.PoolShare;
 import java.sql.Connection;
@@ -16,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
 /** Borrows connections, returns them with their settings unchanged, and retries if one is lost. */
 final class Connections {
@@ -66,18 +68,21 @@ final class Connections {
   }
 
   private final DataSource dataSource;
-  private final PoolShare share;
   private final Duration timeout;
   private final int networkTimeoutMs;
 
   /** The time at which each waiting thread asked the data source for a connection. */
   private final Map<Thread, Long> borrowers = new ConcurrentHashMap<>();
 
+  /**
+   * Null until the first parallel call, because finding the share calls the data source's methods.
+   */
+  private volatile @Nullable PoolShare share;
+
   private volatile boolean closed;
 
   Connections(DataSource dataSource, Duration timeout, Duration lockTimeout) {
     this.dataSource = dataSource;
-    this.share = PoolShare.ofLogs(dataSource);
     this.timeout = timeout;
     this.networkTimeoutMs = (int) timeout.plus(lockTimeout).toMillis();
   }
@@ -86,7 +91,7 @@ final class Connections {
     return retrying(
         false,
         inDoubt -> {
-          try (Permit unused = share.acquire()) {
+          try (Permit unused = acquireShare()) {
             return use(work);
           }
         });
@@ -165,6 +170,18 @@ final class Connections {
     }
   }
 
+  private Permit acquireShare() {
+    if (!ParallelCall.isCurrent()) {
+      return Permit.NONE;
+    }
+    PoolShare known = share;
+    if (known == null) {
+      known = PoolShare.ofLogs(dataSource);
+      share = known;
+    }
+    return known.acquire();
+  }
+
   private Connection borrow() throws SQLException {
     borrowers.put(Thread.currentThread(), System.nanoTime());
     // All appends wait for one leader, so a leader must not wait for their permits.
@@ -234,7 +251,8 @@ final class Connections {
    */
   boolean isStarved(Duration time) {
     long now = System.nanoTime();
-    return (share.spare() < MIN_SPARE_TO_LISTEN && share.wasUsedWithin(time))
+    PoolShare known = share;
+    return (known != null && known.spare() < MIN_SPARE_TO_LISTEN && known.wasUsedWithin(time))
         || borrowers.values().stream().anyMatch(since -> now - since > time.toNanos());
   }
 

@@ -36,6 +36,11 @@ public final class ParallelCall {
     }
   }
 
+  /** Returns whether the current thread runs a parallel call. */
+  public static boolean isCurrent() {
+    return CURRENT.get() != null;
+  }
+
   static @Nullable ParallelCall current() {
     return CURRENT.get();
   }
