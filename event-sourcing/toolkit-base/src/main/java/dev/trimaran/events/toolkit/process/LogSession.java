@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -41,6 +42,7 @@ abstract class LogSession implements Adapter.CallingSession {
   private final Versions versions;
   private final WorkerLease lease;
   private final ProcessProgress claimed;
+  private final long claimPosition;
   private final Read request;
 
   // The load sets these fields. The lease's lane uses them only afterward.
@@ -65,6 +67,7 @@ abstract class LogSession implements Adapter.CallingSession {
     versions = adapter.settings().versions();
     lease = adapter.lease;
     claimed = lease.progress();
+    claimPosition = lease.lastWrite().position();
     previous = claimed;
     Read all = Read.matching(streams.inputs(types));
     // A deadline fires because an event is absent, which a lagging node cannot prove.
@@ -96,11 +99,14 @@ abstract class LogSession implements Adapter.CallingSession {
   public Result.OfLoad load(CallMonitor monitor) {
     ProcessProgress progress = verified(claimed);
     ProcessProgress.Details details = Objects.requireNonNull(progress.details());
-    savedState = streams.state();
-    // After a failover, the stuck streams could belong to an older checkpoint than the position.
-    if (streams.kind() == WorkerLog.Kind.HANDLER && writes.isLeaseReplaced()) {
+    // The stuck streams must belong to the claimed checkpoint. They are newer after a reset, and
+    // can
+    // be older after a failover. A state directly follows the checkpoint of its append.
+    Optional<WorkerLog.State> state = streams.stateAsOf(claimPosition + 1);
+    if (state.isEmpty() || (streams.kind() == WorkerLog.Kind.HANDLER && writes.isLeaseReplaced())) {
       return rejected();
     }
+    savedState = state.get();
     List<StoredBacklog> backlogs =
         StuckReasons.revise(WorkerLog.backlogs(progress, savedState), monitor);
     Coverage coverage = details.coverage(progress.position(), types).adopt(types, backlogs);

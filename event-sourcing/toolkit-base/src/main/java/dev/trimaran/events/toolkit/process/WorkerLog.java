@@ -26,6 +26,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -179,9 +180,20 @@ record WorkerLog(EventLog log, Kind kind, String name) {
   }
 
   State state() {
+    return stateAsOf(Long.MAX_VALUE).orElseThrow();
+  }
+
+  /** Returns a handler's state, or empty if the state was replaced after the given position. */
+  Optional<State> stateAsOf(long position) {
     List<RecordedEvent> events =
         kind == Kind.HANDLER ? newest(stream("state")).events() : List.of();
-    return events.isEmpty() ? State.EMPTY : decode(events.getFirst(), State.class);
+    if (events.isEmpty()) {
+      return Optional.of(State.EMPTY);
+    }
+    RecordedEvent stored = events.getFirst();
+    return stored.position() > position
+        ? Optional.empty()
+        : Optional.of(decode(stored, State.class));
   }
 
   /** Returns the backlogs. A handler's state must be read after its position. */

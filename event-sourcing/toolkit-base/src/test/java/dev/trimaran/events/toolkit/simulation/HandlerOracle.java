@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.process.HandlerCall;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import tools.jackson.databind.JsonNode;
 
@@ -16,6 +18,9 @@ final class HandlerOracle {
 
   /** The successful calls, in the order of their first occurrence. */
   private final Map<String, UUID> keys = new LinkedHashMap<>();
+
+  /** The events whose first effect came from a call that had timed out. */
+  private final Set<String> abandoned = new HashSet<>();
 
   HandlerOracle(Simulation world) {
     this.world = world;
@@ -27,6 +32,9 @@ final class HandlerOracle {
     world.require(
         call.idempotencyKey().equals(UUID.nameUUIDFromBytes(source.getBytes(UTF_8))),
         "rule 15: the idempotency key depends on more than the event");
+    if (Thread.currentThread().isInterrupted() && !keys.containsKey("" + event.number())) {
+      abandoned.add("" + event.number());
+    }
     UUID earlier = keys.putIfAbsent("" + event.number(), call.idempotencyKey());
     if (earlier != null) {
       world.parallel.repeated(Shop.Kind.HANDLER, event.toString());
@@ -68,7 +76,12 @@ final class HandlerOracle {
 
   void check(String order) {
     var expected = new Expectation(world, Shop.Kind.HANDLER, order);
-    List<String> actual = keys.keySet().stream().filter(expected.inputs::contains).toList();
+    // A skip or an erasure lets a stream continue while its abandoned call is still running.
+    List<String> actual =
+        keys.keySet().stream()
+            .filter(expected.inputs::contains)
+            .filter(input -> !abandoned.contains(input) || !expected.optional.contains(input))
+            .toList();
     world.require(
         expected.isMetBy(actual), "the handler has " + actual + " instead of " + expected);
   }
