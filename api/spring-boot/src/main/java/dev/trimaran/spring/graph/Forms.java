@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.BeanFactory;
@@ -37,6 +38,7 @@ final class Forms {
   private final Map<String, Form> builtIn = new HashMap<>();
   private final Map<String, Class<?>> known = new ConcurrentHashMap<>();
   private final Map<Class<?>, Form> byClass = new ConcurrentHashMap<>();
+  private final Set<Class<?>> added = ConcurrentHashMap.newKeySet();
   private final Form unloaded;
 
   Forms(BeanFactory beans) {
@@ -63,10 +65,11 @@ final class Forms {
     }
   }
 
-  /** Makes a class known that this JVM is writing. */
+  /** Declares a class once. A concurrent caller does not return before all its parts are known. */
   void add(Class<?> type) {
-    if (known.get(type.getName()) != type) {
+    if (!added.contains(type) || known.get(type.getName()) != type) {
       declare(type);
+      added.add(type);
     }
   }
 

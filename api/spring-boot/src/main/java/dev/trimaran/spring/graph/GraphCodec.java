@@ -37,6 +37,14 @@ public final class GraphCodec implements Codec<Object> {
         }
       };
 
+  /**
+   * The bytes of a value, and the form of its graph.
+   *
+   * @param treeBytes the size that the bytes would have if every shared object were repeated
+   */
+  @SuppressWarnings("ArrayRecordComponent") // The record is never compared.
+  public record Encoded(byte[] bytes, boolean hasCycle, long treeBytes) {}
+
   private final Forms forms;
 
   /**
@@ -48,7 +56,11 @@ public final class GraphCodec implements Codec<Object> {
 
   /** Allows entries to contain the classes that a type mentions. */
   public void declare(Type type) {
-    forms.declare(type);
+    if (type instanceof Class<?> named) {
+      forms.add(named);
+    } else {
+      forms.declare(type);
+    }
   }
 
   /** Returns how a hit would differ from a value, or null if it would not. */
@@ -59,13 +71,18 @@ public final class GraphCodec implements Codec<Object> {
   /** Returns bytes that decode to an equal value, or throws an {@link UncacheableException}. */
   @Override
   public byte[] encode(Object value) {
+    return write(value).bytes;
+  }
+
+  /** Like {@link #encode}, and also describes the graph. */
+  public Encoded write(Object value) {
     Difference difference;
-    byte[] bytes;
+    Encoded encoded;
     try {
       var out = new GraphWriter(forms);
       out.write(value, "");
-      bytes = out.bytes.copy();
-      difference = difference(value, decode(bytes));
+      encoded = out.result();
+      difference = difference(value, decode(encoded.bytes));
     } catch (UncacheableException e) {
       throw e.inside(Comparison.rootName(value));
     } catch (RuntimeException | StackOverflowError | LinkageError e) {
@@ -74,7 +91,7 @@ public final class GraphCodec implements Codec<Object> {
     if (difference != null) {
       throw new UncacheableException(difference.toString(), null);
     }
-    return bytes;
+    return encoded;
   }
 
   @Override

@@ -1,6 +1,9 @@
 package dev.trimaran.spring.graph;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.trimaran.base.codec.Encoder;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -20,11 +23,23 @@ final class GraphWriter {
   /** The longest chain of references that is followed. */
   static final int MAX_DEPTH = 1000;
 
+  private static final long OPEN = -1;
+
+  /** Nested shared parts grow exponentially as a tree, so the sum must not overflow. */
+  private static final long MAX_SAVED_BYTES = 1L << 50;
+
   final Encoder bytes = new Encoder(256);
   final Forms forms;
   private final Map<String, Integer> formNumbers = new HashMap<>();
   private final IdentityHashMap<Object, Integer> objectNumbers = new IdentityHashMap<>();
-  private int objects;
+
+  /** The size as a tree of each numbered object, or {@link #OPEN} while it is being written. */
+  private final List<Long> treeSizes = new ArrayList<>();
+
+  /** The bytes that the references so far have saved. */
+  private long savedBytes;
+
+  private boolean hasCycle;
   private int depth;
 
   GraphWriter(Forms forms) {
@@ -41,6 +56,11 @@ final class GraphWriter {
     Integer earlier = objectNumbers.get(value);
     if (earlier != null) {
       bytes.varint(REFERENCE).varint(earlier);
+      if (treeSizes.get(earlier) == OPEN) {
+        hasCycle = true;
+      } else {
+        savedBytes = Math.min(MAX_SAVED_BYTES, savedBytes + treeSizes.get(earlier));
+      }
       return;
     }
     try {
@@ -54,7 +74,12 @@ final class GraphWriter {
       } else {
         bytes.varint((long) FIRST_FORM + number);
       }
+      long start = treeBytes();
+      int firstNumber = treeSizes.size();
       form.write(value, this);
+      if (treeSizes.size() > firstNumber) {
+        treeSizes.set(requireNonNull(objectNumbers.get(value)), treeBytes() - start);
+      }
       depth--;
     } catch (UncacheableException e) {
       throw e.inside(step);
@@ -70,6 +95,15 @@ final class GraphWriter {
 
   /** Numbers an object for later references. The reader must number it at the same point. */
   void register(Object value) {
-    objectNumbers.put(value, objects++);
+    objectNumbers.put(value, treeSizes.size());
+    treeSizes.add(OPEN);
+  }
+
+  private long treeBytes() {
+    return bytes.size() + savedBytes;
+  }
+
+  GraphCodec.Encoded result() {
+    return new GraphCodec.Encoded(bytes.copy(), hasCycle, treeBytes());
   }
 }
