@@ -5,7 +5,6 @@ import dev.trimaran.base.NodeId;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.remote.RemoteEventLog;
 import io.grpc.ManagedChannel;
-import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -64,8 +63,7 @@ public final class EmbeddedCluster implements AutoCloseable {
   /** Creates a client that is connected to all nodes. */
   public EventLog connect() {
     List<ManagedChannel> channels = new ArrayList<>();
-    names.forEach(
-        name -> channels.add(InProcessChannelBuilder.forName(name).directExecutor().build()));
+    names.forEach(name -> channels.add(EmbeddedNode.channel(name)));
     return RemoteEventLog.over(channels, Duration.ofSeconds(30));
   }
 

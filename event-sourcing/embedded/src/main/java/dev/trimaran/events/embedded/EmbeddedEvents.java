@@ -10,7 +10,6 @@ import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.remote.RemoteEventLog;
-import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -87,7 +86,7 @@ public final class EmbeddedEvents implements EventLog {
     EmbeddedNode node = EmbeddedNode.start(context);
     try {
       node.ready().join();
-      var channel = InProcessChannelBuilder.forName(name).directExecutor().build();
+      var channel = EmbeddedNode.channel(name);
       return new EmbeddedEvents(node, RemoteEventLog.over(List.of(channel), TIMEOUT));
     } catch (CompletionException e) {
       node.close();

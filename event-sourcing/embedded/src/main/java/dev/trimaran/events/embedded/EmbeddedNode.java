@@ -3,6 +3,7 @@ package dev.trimaran.events.embedded;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Network;
 import dev.trimaran.base.port.World;
+import dev.trimaran.events.client.dns.GrpcProviders;
 import dev.trimaran.events.node.EventNode;
 import dev.trimaran.events.node.EventNodeConfig;
 import dev.trimaran.events.node.budget.CallMemory;
@@ -27,7 +28,9 @@ import dev.trimaran.io.loop.ThreadLoops;
 import dev.trimaran.raft.core.model.View;
 import dev.trimaran.raft.node.RaftGroups;
 import dev.trimaran.raft.node.RaftNodeConfig;
+import io.grpc.ManagedChannel;
 import io.grpc.Server;
+import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -163,6 +166,12 @@ final class EmbeddedNode implements AutoCloseable {
         .addService(new SubjectsService(vault))
         .build()
         .start();
+  }
+
+  /** Opens a channel to the in-process server of a node. */
+  static ManagedChannel channel(String name) {
+    GrpcProviders.registerMissing();
+    return InProcessChannelBuilder.forName(name).directExecutor().build();
   }
 
   /**

@@ -25,11 +25,17 @@ public final class DnsChannels {
 
   @SuppressWarnings("deprecation") // The replacement registers a resolver for the whole JVM.
   public static ManagedChannelBuilder<?> builder(String address, ChannelCredentials credentials) {
+    GrpcProviders.registerMissing();
     String uri = "dns:///" + address.replace("[", "%5B").replace("]", "%5D");
     if (URI.create("//" + address).getHost() != null) {
-      return Grpc.newChannelBuilder(uri, credentials);
+      try {
+        return Grpc.newChannelBuilder(uri, credentials);
+      } catch (RuntimeException noProvider) {
+        // A shaded jar that relocates gRPC has no service file for its transports.
+        return NettyChannelBuilder.forTarget(uri, credentials);
+      }
     }
-    // The builder above would ignore the factory.
+    // The builder from Grpc would ignore the factory.
     return NettyChannelBuilder.forTarget(uri, credentials)
         .nameResolverFactory(
             new NameResolver.Factory() {
