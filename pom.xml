@@ -75,9 +75,8 @@
     <netty.version>4.2.18.Final</netty.version>
     <grpc.version>1.83.0</grpc.version>
     <protobuf.version>4.36.2</protobuf.version>
-    <!-- Generated code rejects a protobuf runtime that is older than protoc, and applications supply their own runtime.
-         This version matches Spring Boot 4.1.0, the oldest supported release that selects one. -->
-    <protoc.version>4.34.2</protoc.version>
+    <!-- Applications supply their own protobuf runtime. Code from this protoc works with 3.25 and 4, as gRPC's does. -->
+    <protoc.version>3.25.9</protoc.version>
     <commonmark.version>0.33.0</commonmark.version>
     <spring-boot.version>4.1.0</spring-boot.version>
     <!-- The number of JVMs in which a module runs test classes concurrently. -->
@@ -498,6 +497,8 @@
           </configuration>
           <executions>
             <execution>
+              <!-- The plugin's cache ignores the version of protoc, but is separate for each ID. -->
+              <id>protoc-${protoc.version}</id>
               <goals>
                 <goal>generate</goal>
               </goals>
@@ -619,6 +620,56 @@
   </build>
 
   <profiles>
+    <!-- Compiles the generated messages against protoc's runtime. With the current runtime, javac would add references
+         that protobuf 3 cannot link. The modules still depend on the current runtime. -->
+    <profile>
+      <id>protobuf-3</id>
+      <activation>
+        <file>
+          <exists>src/main/protobuf</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>protobuf-3</id>
+                <phase>process-sources</phase>
+                <goals>
+                  <goal>copy</goal>
+                  <goal>build-classpath</goal>
+                </goals>
+                <configuration>
+                  <artifact>com.google.protobuf:protobuf-java:${protoc.version}</artifact>
+                  <includeScope>compile</includeScope>
+                  <excludeArtifactIds>protobuf-java</excludeArtifactIds>
+                  <outputProperty>other.libraries</outputProperty>
+                  <silent>true</silent>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>-classpath</arg>
+                    <arg>${project.build.outputDirectory}${path.separator}${other.libraries}${path.separator}${project.build.directory}/dependency/protobuf-java-${protoc.version}.jar</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Adds a module descriptor to the jar. See "Java versions and modules" in ARCHITECTURE.md. -->
     <profile>
       <id>module-descriptor</id>

@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- An application with a module-info.java and its own version of Netty. .ci/modular.sh adds the manual's Raft
-     example to its sources. -->
+<!-- An application with a module-info.java and its own versions of Netty and protobuf. .ci/modular.sh adds the
+     manual's Raft example to its sources. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>org.example</groupId>
@@ -10,6 +10,7 @@
     <maven.compiler.release>21</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <netty.version>4.2.15.Final</netty.version>
+    <protobuf.version>4.27.4</protobuf.version>
   </properties>
   <dependencyManagement>
     <dependencies>
@@ -26,6 +27,11 @@
         <version>${netty.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.google.protobuf</groupId>
+        <artifactId>protobuf-java</artifactId>
+        <version>${protobuf.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>

@@ -1,6 +1,7 @@
 package dev.trimaran.client;
 
 import dev.trimaran.base.codec.Utf8;
+import dev.trimaran.base.reflect.ProtobufVersion;
 import dev.trimaran.base.tls.ClientTls;
 import dev.trimaran.base.tls.TlsKeys;
 import dev.trimaran.client.config.ClusterConfig;
@@ -262,6 +263,7 @@ public final class TrimaranBuilder {
 
   /** Returns the client. It connects on first use, so the cluster need not be running yet. */
   public Trimaran build() {
+    ProtobufVersion.check();
     long sources = Stream.of(seeds, directory, cluster).filter(Optional::isPresent).count();
     require(
         sources <= 1,

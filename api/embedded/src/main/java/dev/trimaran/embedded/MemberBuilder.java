@@ -1,5 +1,6 @@
 package dev.trimaran.embedded;
 
+import dev.trimaran.base.reflect.ProtobufVersion;
 import dev.trimaran.client.TrimaranBuilder;
 import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
@@ -170,6 +171,7 @@ public final class MemberBuilder {
    *     or file cannot be opened
    */
   public EmbeddedMember start() {
+    ProtobufVersion.check();
     require(
         !isInsecure || certificates.isEmpty(),
         "both tls and insecure are set",

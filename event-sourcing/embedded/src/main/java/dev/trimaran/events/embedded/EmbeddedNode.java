@@ -3,6 +3,7 @@ package dev.trimaran.events.embedded;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Network;
 import dev.trimaran.base.port.World;
+import dev.trimaran.base.reflect.ProtobufVersion;
 import dev.trimaran.events.client.dns.GrpcProviders;
 import dev.trimaran.events.node.EventNode;
 import dev.trimaran.events.node.EventNodeConfig;
@@ -80,6 +81,7 @@ final class EmbeddedNode implements AutoCloseable {
    *     problem
    */
   static EmbeddedNode start(EmbeddedNodeContext context) throws IOException {
+    ProtobufVersion.check();
     var opening = new FutureTask<>(() -> open(context));
     Thread starter = Thread.ofPlatform().daemon().name(context.self() + "-start").start(opening);
     boolean interrupted = false;

@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit.remote;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.base.reflect.ProtobufVersion;
 import dev.trimaran.events.client.log.AppendEventsRequest;
 import dev.trimaran.events.client.log.AppendEventsResponse;
 import dev.trimaran.events.client.log.AwaitEventsRequest;
@@ -59,6 +60,10 @@ public final class RemoteEventLog implements EventLog {
 
   /** The timeout for sending a projection report. */
   private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(2);
+
+  static {
+    ProtobufVersion.check();
+  }
 
   private static final Method<AppendEventsRequest, AppendEventsResponse> APPEND =
       new Method<>(
