@@ -1,156 +1,112 @@
 package dev.trimaran.spring;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.testcluster.TrimaranCluster;
 import dev.trimaran.testsupport.Await;
 import dev.trimaran.testsupport.Seeds;
-import java.lang.reflect.Modifier;
+import java.io.IOException;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collection;
-import java.util.Date;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
-import java.util.SortedSet;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.LongSupplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
-import org.springframework.http.ResponseEntity;
-import org.springframework.util.ObjectUtils;
-import org.springframework.util.ReflectionUtils;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.context.ApplicationContext;
 
 /**
- * Spring's default cache is the oracle: the same calls must give the same results and the same
- * hits.
+ * Spring's default cache is the oracle: the same calls must give the same results, also in another
+ * JVM. Everyday keys and values must give the same hits too.
  */
 @Tag("slow")
 @Tag("seeded")
 class CacheDifferentialTest {
-  private static final int CALLS = 1500;
-
   @RegisterExtension
   static final TrimaranCluster CLUSTER =
       TrimaranCluster.builder().nodes(1).cache().timeout(Await.TIMEOUT).build();
 
-  private record Call(String method, boolean isHit, String result) {}
-
   @Test
-  void behavesLikeTheDefaultCache(@TempDir Path directory) {
-    Seeds.forEach(
-        1,
-        seed -> {
-          try (URLClassLoader loader = new GeneratedService(new Random(seed)).compile(directory)) {
-            Class<?> service = loader.loadClass("Service");
-            var local =
-                Applications.runner()
-                    .withClassLoader(loader)
-                    .withBean(service)
-                    .withPropertyValues("trimaran.cache.fail-on-uncacheable=true");
-            var cluster =
-                local.withPropertyValues(
-                    "trimaran.cluster.redis=" + CLUSTER.redisUri(),
-                    "trimaran.cluster.timeout=1m",
-                    "trimaran.cluster.namespace=" + seed);
-            List<Call> expected =
-                play("default", local.withBean(ConcurrentMapCacheManager.class), service, seed);
-            assertThat(expected).filteredOn(Call::isHit).hasSizeGreaterThan(CALLS / 3);
-            for (List<Call> actual :
-                List.of(
-                    play("local", local, service, seed), play("cluster", cluster, service, seed))) {
-              IntStream.range(0, CALLS)
-                  .forEach(i -> assertThat(actual.get(i)).isEqualTo(expected.get(i)));
-            }
-          }
-        });
+  void behavesLikeTheDefaultCache(@TempDir Path directory) throws IOException {
+    try (var second = new SecondJvm()) {
+      Seeds.forEach(1, seed -> compare(seed, directory, second));
+    }
   }
 
-  private static List<Call> play(
-      String side, ApplicationContextRunner runner, Class<?> service, long seed) {
-    List<Call> calls = new ArrayList<>();
-    runner.run(context -> {
-      var random = new Random(seed);
-      while (calls.size() < CALLS) {
-        int number = random.nextInt(GeneratedService.METHODS);
-        String action = random.nextInt(5) > 0 ? "get" : random.nextBoolean() ? "put" : "evict";
-        Object key = service.getMethod("key" + number, Random.class).invoke(null, random);
-        long version = random.nextLong();
-        var isHit = new AtomicBoolean(action.equals("get"));
-        LongSupplier run =
-            () -> {
-              isHit.set(false);
-              return version;
-            };
-        Object result =
-            service
-                .getMethod(action + number, Object.class, LongSupplier.class)
-                .invoke(context.getBean(service), key, run);
-        calls.add(new Call(action + number, isHit.get(), describe(result, new ArrayList<>())));
-      }
-    });
-    System.out.printf(
-        "seed %d, %s cache: %d hits in %d reads%n",
-        seed,
-        side,
-        calls.stream().filter(Call::isHit).count(),
-        calls.stream().filter(call -> call.method.startsWith("get")).count());
-    return calls;
+  private static void compare(long seed, Path directory, SecondJvm second) throws Exception {
+    var generated = new GeneratedService(new Random(seed));
+    List<String> faults = new ArrayList<>();
+    try (URLClassLoader loader = generated.compile(directory)) {
+      String[] cluster = clusterProperties("values" + seed);
+      second.startApplication(loader.getURLs()[0], cluster);
+      Class<?> service = loader.loadClass("Service");
+      var runner = Applications.runner().withClassLoader(loader).withBean(service);
+      runner.run(context -> {
+        var calls = new ServiceCalls(service, generated.methods);
+        faults.addAll(calls.play("local", seed, ServiceInstance.of(context, service)));
+      });
+      runner
+          .withPropertyValues(cluster)
+          .run(context -> {
+            var calls = new ServiceCalls(service, generated.methods);
+            faults.addAll(
+                calls.play("cluster", seed, ServiceInstance.of(context, service), second));
+          });
+      second.stopApplication();
+    }
+    assertNone(faults);
   }
 
-  /** Prints everything that a caller can observe, without the product's own comparison. */
-  private static String describe(@Nullable Object value, List<Object> outer) {
-    if (value == null || outer.stream().anyMatch(each -> each == value)) {
-      return value == null ? "null" : "cycle";
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void ordersLoadsAndEvictionsInTheLocalCache(boolean isTransactionAware) {
+    var runner =
+        Applications.runner()
+            .withPropertyValues("trimaran.cache.transaction-aware=" + isTransactionAware);
+    Seeds.forEach(1, seed -> runner.run(context -> interleave(seed, isTransactionAware, context)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void ordersLoadsAndEvictionsOfTwoInstances(boolean isTransactionAware) {
+    var runner =
+        Applications.runner()
+            .withPropertyValues(clusterProperties("calls" + isTransactionAware))
+            .withPropertyValues("trimaran.cache.transaction-aware=" + isTransactionAware);
+    runner.run(one ->
+        runner.run(
+            two -> Seeds.forEach(1, seed -> interleave(seed, isTransactionAware, one, two))));
+  }
+
+  private static void interleave(
+      long seed, boolean isTransactionAware, ApplicationContext... instances) throws Exception {
+    List<Cache> caches =
+        Stream.of(instances)
+            .map(context ->
+                requireNonNull(context.getBean(CacheManager.class).getCache("seed" + seed)))
+            .toList();
+    try (var calls = new InterleavedCalls(seed, isTransactionAware, caches)) {
+      assertNone(calls.play());
     }
-    List<@Nullable Object> parts = new ArrayList<>();
-    String kind = value.getClass().getName();
-    switch (value) {
-      case Collection<?> all -> {
-        kind =
-            (all instanceof Set)
-                + "/"
-                + (all instanceof SortedSet)
-                + "/"
-                + all.stream().allMatch(all::contains);
-        parts.addAll(all);
-      }
-      case Map<?, ?> map -> {
-        kind = "map";
-        map.forEach((key, element) -> parts.addAll(Arrays.asList(key, map.get(key))));
-      }
-      case Optional<?> optional -> parts.add(optional.orElse(null));
-      case ResponseEntity<?> response ->
-          parts.addAll(
-              Arrays.asList(
-                  response.getStatusCode(),
-                  response.getHeaders().getFirst("ETAG"),
-                  response.getBody()));
-      case Date date -> kind += date.getTime() + " " + date;
-      case Object other when other instanceof Enum || other.getClass().getModule().isNamed() ->
-          kind += ObjectUtils.nullSafeToString(other);
-      default ->
-          ReflectionUtils.doWithFields(
-              value.getClass(),
-              field -> {
-                field.setAccessible(true);
-                parts.add(field.get(value));
-              },
-              field -> !Modifier.isStatic(field.getModifiers()));
-    }
-    List<Object> path = Stream.concat(outer.stream(), Stream.of(value)).toList();
-    return kind + parts.stream().map(part -> describe(part, path)).toList();
+  }
+
+  private static void assertNone(List<String> faults) {
+    assertThat(faults).withFailMessage(() -> String.join("\n", faults)).isEmpty();
+  }
+
+  private static String[] clusterProperties(String namespace) {
+    return new String[] {
+      "trimaran.cluster.redis=" + CLUSTER.redisUri(),
+      "trimaran.cluster.timeout=1m",
+      "trimaran.cluster.namespace=" + namespace + "/"
+    };
   }
 }

@@ -25,12 +25,27 @@ import javax.tools.ToolProvider;
  * method builds its result from the number that the test passes, so a stale result is visible.
  */
 final class GeneratedService {
-  static final int METHODS = 24;
+  private static final int EVERYDAY_METHODS = 24;
+
+  /** Where a hit of the default cache must be a hit too, from the strictest rule to the weakest. */
+  enum Hits {
+    EVERYWHERE,
+    /** No declaration mentions the value's class, so another instance may not know it. */
+    ON_WRITER,
+    OPTIONAL;
+
+    Hits weaker(Hits other) {
+      return compareTo(other) > 0 ? this : other;
+    }
+  }
+
+  /** The get, put and evict methods for one type of key and value. */
+  record Methods(String kind, String cache, Hits hits, boolean evictsAll) {}
 
   /**
    * A type, and an expression that creates one of its values from the random generator {@code r}.
    */
-  private record Sample(String type, String value) {}
+  private record Sample(String type, String value, Hits hits) {}
 
   private static final List<Sample> KEYS =
       samples(
@@ -51,7 +66,7 @@ final class GeneratedService {
       samples(
           """
           Double | pick(r, -0.0, Double.NaN, r.nextDouble())
-          Object | pick(r, 7, 7L, 7f, (short) 7, '7', "7", new BigDecimal("7.00"), new int[] {7})
+          Object | pick(r, 7, 7L, 7f, (short) 7, '7', "7", new BigDecimal("7.00"), new int[] {7}) | ON_WRITER
           byte[] | new byte[] {-1, (byte) r.nextInt()}
           Date | pick(r, new java.sql.Date(5), java.sql.Timestamp.from(Instant.ofEpochSecond(1, 1)))
           ZonedDateTime | Instant.ofEpochSecond(r.nextInt()).atZone(ZoneId.of("Europe/Berlin"))
@@ -66,6 +81,8 @@ final class GeneratedService {
           Collection<#> | Collections.<#>unmodifiableCollection(new LinkedList<#>(List.<#>of(#v, #v)))
           Set<#> | new LinkedHashSet<#>(List.<#>of(#v, #v))
           Map<Integer, #> | new HashMap<Integer, #>(Map.<Integer, #>of(r.nextInt(99), #v, -1, #v))
+          Set<#> | Set.<#>of(#v)
+          Map<#, Long> | new HashMap<#, Long>(Map.<#, Long>of(#v, 1L))
           Map<Month, #> | new EnumMap<Month, #>(Map.<Month, #>of(Month.MAY, #v))
           Optional<#> | (r.nextBoolean() ? Optional.<#>of(#v) : Optional.<#>empty())
           Page<#> | new PageImpl<#>(List.<#>of(#v, #v), PageRequest.of(1, 2), r.nextInt(99))
@@ -119,11 +136,18 @@ final class GeneratedService {
   private static final String HEADER =
       """
       import com.fasterxml.jackson.annotation.JsonIgnore;
-      import java.math.*; import java.time.*; import java.util.*;
+      import com.google.common.collect.*;
+      import com.google.protobuf.Int32Value;
+      import java.io.*; import java.math.*; import java.time.*; import java.util.*;
       import org.springframework.cache.annotation.*;
+      import org.springframework.cache.interceptor.SimpleKey;
       import org.springframework.data.domain.*;
       import org.springframework.http.ResponseEntity;
       public class Service {
+        final org.springframework.cache.CacheManager caches;
+        public Service(org.springframework.cache.CacheManager caches) { this.caches = caches; }
+        record FirstClaim() {}
+        record SecondClaim() {}
         @SafeVarargs static <T> T pick(Random r, T... all) { return all[r.nextInt(all.length)]; }
         public static final class Customer {
           final String id; final int visits;
@@ -133,44 +157,102 @@ final class GeneratedService {
         }
       """;
 
-  private static final String METHOD =
+  private static final String SHARED_METHODS =
       """
       public static Object key$(Random r) { return Bv; }
-      @Cacheable(cacheNames = CACHE, key = "{$, #p0}", sync = SYNC)
-      public A get$(Object key, java.util.function.LongSupplier run) { return put$(key, run); }
-      @CachePut(cacheNames = CACHE, key = "{$, #p0}")
-      public A put$(Object key, java.util.function.LongSupplier run) {
-        Random r = new Random(run.getAsLong()); return Av;
-      }
-      @CacheEvict(cacheNames = CACHE, key = "{$, #p0}", allEntries = $ == 0)
-      public void evict$(Object key, java.util.function.LongSupplier run) {}
+      public static A value$(long version) { Random r = new Random(version); return Av; }
+      @CacheEvict(cacheNames = CACHE, key = "{$, #p0}", allEntries = ALL)
+      public void evict$(Object key, long version, Runnable miss) {}
       """;
+
+  private static final String ANNOTATED =
+      """
+      @Cacheable(cacheNames = CACHE, key = "{$, #p0}", sync = SYNC)
+      public A get$(Object key, long version, Runnable miss) { miss.run(); return value$(version); }
+      @CachePut(cacheNames = CACHE, key = "{$, #p0}")
+      public A put$(Object key, long version, Runnable miss) { return value$(version); }
+      """;
+
+  private static final String GET_WITH_TYPE =
+      """
+      record A(int code) {}
+      public Object get$(Object key, long version, Runnable miss) {
+        A found = caches.getCache(CACHE).get(List.of($, key), A.class);
+        return found != null ? found : put$(key, version, miss);
+      }
+      public Object put$(Object key, long version, Runnable miss) {
+        miss.run(); caches.getCache(CACHE).put(List.of($, key), value$(version)); return value$(version);
+      }
+      """;
+
+  /** Neither JVM can read the other's claim. A win counts as a miss. */
+  private static final String PUT_IF_ABSENT =
+      """
+      public Object get$(Object key, long version, Runnable miss) {
+        Object claim = Boolean.getBoolean("second.jvm") ? new SecondClaim() : new FirstClaim();
+        if (caches.getCache(CACHE).putIfAbsent(List.of($, key), claim) == null) miss.run();
+        return value$(version);
+      }
+      public Object put$(Object key, long version, Runnable miss) { return get$(key, version, miss); }
+      """;
+
+  /** The index is the number in the methods' names. */
+  final List<Methods> methods = new ArrayList<>();
 
   private final Random random;
   private final List<Sample> classes = new ArrayList<>();
-  private final StringBuilder source = new StringBuilder(HEADER);
+  private final StringBuilder source = new StringBuilder(HEADER + UnusualClasses.SOURCE);
 
   GeneratedService(Random random) {
     this.random = random;
     for (int i = 0; i < 2 * CLASSES.size(); i++) {
-      append(CLASSES.get(i % CLASSES.size()), "Type" + i, value(), value());
-      classes.add(new Sample("Type" + i, "newType" + i + "(r)"));
+      String template = CLASSES.get(i % CLASSES.size());
+      Sample a = value();
+      Sample b = value();
+      append(template, "Type" + i, a, b);
+      Hits hits = template.contains("extends $") ? Hits.ON_WRITER : a.hits.weaker(b.hits);
+      classes.add(new Sample("Type" + i, "newType" + i + "(r)", hits));
     }
-    for (int i = 0; i < METHODS; i++) {
-      String cache = "\"generated" + random.nextInt(METHODS / 2) + "\"";
-      append(
-          METHOD.replace("CACHE", cache).replace("SYNC", "" + random.nextBoolean()),
-          "" + i,
-          value(),
-          KEYS.get(i % KEYS.size()));
+    for (int i = 0; i < EVERYDAY_METHODS; i++) {
+      addMethods("everyday", ANNOTATED, value(), KEYS.get(i % KEYS.size()));
     }
+    var oneKey = new Sample("Long", "1L", Hits.EVERYWHERE);
+    var number = new Sample("Long", "r.nextLong()", Hits.EVERYWHERE);
+    for (Sample value : samples(UnusualClasses.VALUES)) {
+      addMethods("value " + value.type, ANNOTATED, maybeInContainer(value), oneKey);
+    }
+    for (Sample key : samples(UnusualClasses.KEYS)) {
+      addMethods("key " + key.type, ANNOTATED, number, key);
+    }
+    // A class is unknown only until its first write, so one class would rarely show a fault.
+    for (int i = 0; i < 4; i++) {
+      var token = new Sample("Token" + i, "new Token" + i + "(r.nextInt())", Hits.EVERYWHERE);
+      addMethods("get with a type", GET_WITH_TYPE, token, oneKey);
+    }
+    addMethods("putIfAbsent", PUT_IF_ABSENT, number, oneKey);
+  }
+
+  private void addMethods(String kind, String template, Sample value, Sample key) {
+    int number = methods.size();
+    String cache = template.equals(ANNOTATED) ? "generated" + random.nextInt(12) : "undeclared";
+    boolean evictsAll = number == 0;
+    append(
+        (SHARED_METHODS + template)
+            .replace("CACHE", '"' + cache + '"')
+            .replace("ALL", "" + evictsAll)
+            .replace("SYNC", "" + random.nextBoolean()),
+        "" + number,
+        value,
+        key);
+    methods.add(new Methods(kind, cache, value.hits.weaker(key.hits), evictsAll));
   }
 
   private static List<Sample> samples(String table) {
     return table
         .lines()
         .map(line -> line.split(" \\| "))
-        .map(row -> new Sample(row[0], row[1]))
+        .map(row ->
+            new Sample(row[0], row[1], row.length > 2 ? Hits.valueOf(row[2]) : Hits.EVERYWHERE))
         .toList();
   }
 
@@ -184,15 +266,19 @@ final class GeneratedService {
   }
 
   private Sample value() {
-    Sample element =
-        pick(!classes.isEmpty() && random.nextBoolean() ? classes : pick(List.of(KEYS, SCALARS)));
+    return maybeInContainer(
+        pick(!classes.isEmpty() && random.nextBoolean() ? classes : pick(List.of(KEYS, SCALARS))));
+  }
+
+  private Sample maybeInContainer(Sample element) {
     if (random.nextBoolean()) {
       return element;
     }
     Sample container = pick(CONTAINERS);
     return new Sample(
         container.type.replace("#", element.type),
-        container.value.replace("#v", element.value).replace("#", element.type));
+        container.value.replace("#v", element.value).replace("#", element.type),
+        element.hits);
   }
 
   private <T> T pick(List<T> all) {
@@ -209,7 +295,9 @@ final class GeneratedService {
     Path file = Files.writeString(directory.resolve("Service.java"), source);
     String libraries =
         Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-            .filter(jar -> jar.matches(".*(spring-(co|data|web)|jackson-annotations|jspecify).*"))
+            .filter(jar ->
+                jar.matches(
+                    ".*(spring-(co|data|web)|jackson-annotations|jspecify|guava|protobuf).*"))
             .collect(Collectors.joining(File.pathSeparator));
     var errors = new ByteArrayOutputStream();
     int status =
