@@ -14,7 +14,10 @@ open module dev.trimaran.client {
       dev.trimaran.admin,
       dev.trimaran.embedded;
   exports dev.trimaran.client.cache to
-      dev.trimaran.admin;
+      dev.trimaran.admin,
+      dev.trimaran.spring;
+  exports dev.trimaran.client.codec to
+      dev.trimaran.spring;
   exports dev.trimaran.client.kv to
       dev.trimaran.admin;
   exports dev.trimaran.client.local to

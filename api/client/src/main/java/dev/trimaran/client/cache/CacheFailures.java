@@ -15,7 +15,24 @@ import java.util.List;
 
 /** The failures of long-lived connections to the cache. */
 public final class CacheFailures {
+  /** No server limits a client to less memory than this. */
+  private static final int MIN_CLIENT_LIMIT_BYTES = 128 * 1024;
+
+  /** The cause of a failure that the size of a request explains. */
+  private static final class TooLarge extends Exception {
+    private static final long serialVersionUID = 1;
+
+    TooLarge(String message) {
+      super(message, null, false, false);
+    }
+  }
+
   private CacheFailures() {}
+
+  /** Returns whether the server rejected a write for its size, or may have disconnected for it. */
+  public static boolean isTooLarge(TrimaranException failure) {
+    return failure.getCause() instanceof TooLarge;
+  }
 
   static TrimaranException ofReply(String address, String text) {
     return switch (RedisError.of(text)) {
@@ -28,9 +45,10 @@ public final class CacheFailures {
               "CACHE_FULL", text, "raise the cache's memory limit, or enable eviction");
       case TOO_LARGE ->
           TrimaranException.failed(
-              "REFUSED",
-              "the value is too large for the cache",
-              "split the value, or raise the server's proto-max-bulk-len");
+                  "REFUSED",
+                  "the value is too large for the cache",
+                  "split the value, or raise the server's proto-max-bulk-len")
+              .causedBy(new TooLarge(text));
       default -> errorReply(address, text);
     };
   }
@@ -101,6 +119,19 @@ public final class CacheFailures {
         cause.message() + "; the write may or may not take effect",
         cause.message(),
         "check whether the write was applied before you retry it");
+  }
+
+  /**
+   * Returns the failure of a write whose connection was lost. A server enforces its limits on
+   * requests by disconnecting, and its error reply, if any, can be lost with the connection.
+   */
+  static TrimaranException disconnected(TrimaranException cause, long requestBytes) {
+    TrimaranException unknown = outcomeUnknown(cause);
+    if (requestBytes < MIN_CLIENT_LIMIT_BYTES) {
+      return unknown;
+    }
+    String reason = "the request of " + requestBytes + " bytes may be too large for the cache";
+    return unknown.withHint(reason + "; " + unknown.hint()).causedBy(new TooLarge(reason));
   }
 
   /** Returns the failure of a call that is not sent, because an earlier call has waited in vain. */

@@ -31,6 +31,14 @@ final class Exchange {
     replies = new ArrayList<>(commands.size());
   }
 
+  long bytes() {
+    long bytes = 0;
+    for (byte[] command : commands) {
+      bytes += command.length;
+    }
+    return bytes;
+  }
+
   State state() {
     return Objects.requireNonNull(state.get());
   }

@@ -193,6 +193,9 @@ final class Link {
     }
     long bytes = 0;
     while (bytes < BATCH_BYTES && !queued.isEmpty()) {
+      if (bytes > 0 && bytes + queued.element().bytes() > BATCH_BYTES) {
+        break; // A server can disconnect because of a large request, which must fail no other.
+      }
       Exchange next = queued.remove();
       if (next.markSent()) {
         inFlight.add(next);
@@ -228,6 +231,11 @@ final class Link {
       }
     } else if (inFlight.element().add(reply)) {
       inFlight.remove();
+      if (reply instanceof Resp.Failure(String text)
+          && RedisError.of(text) == RedisError.TOO_LARGE) {
+        // The server is about to disconnect, which would leave the next write's outcome unknown.
+        fail(new IOException(text));
+      }
     }
   }
 

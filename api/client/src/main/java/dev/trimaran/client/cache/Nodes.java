@@ -210,9 +210,12 @@ final class Nodes {
             ? CacheFailures.interrupted()
             : Objects.requireNonNullElseGet(
                 link.failure(), () -> CacheFailures.timedOut(address, config.timeout()));
-    return call.lane.writes() && exchange.state() != Exchange.State.UNSENT
+    if (!call.lane.writes() || exchange.state() == Exchange.State.UNSENT) {
+      return cause;
+    }
+    return link.failure() == null
         ? CacheFailures.outcomeUnknown(cause)
-        : cause;
+        : CacheFailures.disconnected(cause, exchange.bytes());
   }
 
   private Link link(Target target, ServiceConfig config) {

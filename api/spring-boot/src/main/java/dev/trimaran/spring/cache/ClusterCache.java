@@ -1,6 +1,7 @@
 package dev.trimaran.spring.cache;
 
 import dev.trimaran.client.api.DistributedCache;
+import dev.trimaran.client.cache.CacheFailures;
 import dev.trimaran.client.failure.TrimaranException;
 import java.util.Map;
 import java.util.function.LongSupplier;
@@ -56,7 +57,8 @@ final class ClusterCache extends CacheAdapter {
 
   @Override
   boolean isFull(RuntimeException failure) {
-    return failure instanceof TrimaranException known && known.code().equals("CACHE_FULL");
+    return failure instanceof TrimaranException known
+        && (known.code().equals("CACHE_FULL") || CacheFailures.isTooLarge(known));
   }
 
   /** Omits the size, because counting the entries would scan the whole cluster. */
