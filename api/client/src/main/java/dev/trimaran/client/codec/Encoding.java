@@ -41,6 +41,9 @@ public abstract class Encoding {
     return next;
   }
 
+  /** Throws an exception if a value's JSON would exceed a size. Keeps none of it in memory. */
+  public void checkSize(Object value, long maxBytes) {}
+
   /** Encodes a value that is about to be stored. */
   public final byte[] encode(Object value) {
     byte[] bytes = encodeUnchecked(value);

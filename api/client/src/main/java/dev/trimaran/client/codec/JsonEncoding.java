@@ -52,7 +52,16 @@ final class JsonEncoding extends Encoding {
   }
 
   @Override
+  public void checkSize(Object value, long maxBytes) {
+    writer.writeValue(new SizeLimit(maxBytes), value);
+  }
+
+  @Override
   Object read(byte[] bytes) {
+    if (bytes.length > 2 && bytes[0] == (byte) 0xFF && bytes[1] == (byte) 0xC0) {
+      throw new IllegalArgumentException(
+          "Spring's cache stored this entry without a copy in JSON; see trimaran.cache.json-copy");
+    }
     // An entry of Spring's cache has its JSON after two bytes that are never UTF-8.
     if (bytes.length > 2 && bytes[0] == (byte) 0xFF && bytes[1] == (byte) 0xC1) {
       try {

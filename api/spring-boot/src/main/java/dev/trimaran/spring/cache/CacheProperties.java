@@ -21,6 +21,8 @@ import org.springframework.util.unit.DataSize;
  * @param transactionAware Whether puts and evictions inside a transaction wait for its commit.
  * @param failOnUncacheable Whether a key or value that cannot be cached fails the call, instead of
  *     causing a warning. Intended for tests.
+ * @param jsonCopy Whether entries of distributed caches also hold their value in JSON, so that
+ *     DistributedCache can read them.
  */
 @ConfigurationProperties(prefix = "trimaran.cache", ignoreUnknownFields = false)
 record CacheProperties(
@@ -29,7 +31,8 @@ record CacheProperties(
     @DefaultValue Map<String, One> caches,
     @Nullable Boolean distributed,
     @DefaultValue("false") boolean transactionAware,
-    @DefaultValue("false") boolean failOnUncacheable) {
+    @DefaultValue("false") boolean failOnUncacheable,
+    @DefaultValue("true") boolean jsonCopy) {
 
   /**
    * Settings for one cache.

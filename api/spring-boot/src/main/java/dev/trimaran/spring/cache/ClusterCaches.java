@@ -73,7 +73,7 @@ final class ClusterCaches implements CacheManager, SmartInitializingSingleton, D
 
   private Opened open(String name) {
     CacheProperties.One settings = properties.caches().get(name);
-    var values = new ClusterValues(name, types, beans);
+    var values = new ClusterValues(name, policy, beans);
     CacheOptions options = settings == null ? CacheOptions.defaults() : options(name, settings);
     Codec<Object> keys =
         Codec.of(key -> ClusterKeys.of(key).getBytes(UTF_8), bytes -> new String(bytes, UTF_8));

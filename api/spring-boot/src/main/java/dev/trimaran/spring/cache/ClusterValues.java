@@ -10,7 +10,6 @@ import dev.trimaran.base.reflect.Difference;
 import dev.trimaran.base.value.Codec;
 import dev.trimaran.spring.graph.GraphCodec;
 import dev.trimaran.spring.graph.UncacheableException;
-import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -20,10 +19,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -88,15 +85,14 @@ final class ClusterValues implements Codec<Object> {
   private final String cache;
   private final CacheTypes types;
   private final ConfigurableListableBeanFactory beans;
+  private final @Nullable JsonCopies jsonCopies;
   private final AtomicBoolean hasLogged = new AtomicBoolean();
   private volatile @Nullable Setup setup;
 
-  /** The JSON codec of each declared type, or empty once JSON has failed to represent a value. */
-  private final Map<Type, Optional<Codec<Object>>> jsonCodecs = new ConcurrentHashMap<>();
-
-  ClusterValues(String cache, CacheTypes types, ConfigurableListableBeanFactory beans) {
+  ClusterValues(String cache, CachePolicy policy, ConfigurableListableBeanFactory beans) {
     this.cache = cache;
-    this.types = types;
+    types = policy.types();
+    jsonCopies = policy.properties().jsonCopy() ? new JsonCopies(types.graphs) : null;
     this.beans = beans;
   }
 
@@ -169,16 +165,23 @@ final class ClusterValues implements Codec<Object> {
             .map(ResolvableType::toString)
             .findFirst()
             .orElse(current.codecs.containsKey(ALL_TYPES) ? ALL_TYPES : FIELDS);
+    if (codecName.equals(FIELDS)) {
+      GraphCodec.Encoded graph = types.graphs.write(value);
+      byte[] json =
+          jsonCopies != null && current.classes.size() == 1
+              ? jsonCopies.of(current.source.getFirst().type().getType(), graph)
+              : null;
+      return typed(candidates, FIELDS, graph.bytes(), json);
+    }
     Codec<Object> codec = requireNonNull(current.codecs.get(codecName));
     byte[] bytes = codec.encode(value);
-    if (!codecName.equals(FIELDS)) {
-      checkClasses(value, codec, bytes);
-    }
-    var out = new Encoder(bytes.length + 128).u8(ESCAPE);
-    byte[] json =
-        current.classes.size() == 1 && codecName.equals(FIELDS)
-            ? json(current.source.getFirst().type().getType(), bytes)
-            : null;
+    checkClasses(value, codec, bytes);
+    return typed(candidates, codecName, bytes, null);
+  }
+
+  private static byte[] typed(
+      List<String> candidates, String codecName, byte[] bytes, byte @Nullable [] json) {
+    var out = new Encoder(bytes.length + (json == null ? 0 : json.length) + 128).u8(ESCAPE);
     if (json == null) {
       out.u8(TYPED);
     } else {
@@ -187,21 +190,6 @@ final class ClusterValues implements Codec<Object> {
     out.varint(candidates.size());
     candidates.forEach(out::string);
     return out.string(codecName).bytes32(bytes).copy();
-  }
-
-  /** Jackson calls getters, so it receives a detached copy, which cannot load an association. */
-  private byte @Nullable [] json(Type type, byte[] fields) {
-    try {
-      Codec<Object> codec =
-          jsonCodecs
-              .computeIfAbsent(type, key -> Optional.of(dev.trimaran.client.api.Codec.of(key)))
-              .orElse(null);
-      return codec == null ? null : codec.encode(types.graphs.decode(fields));
-    } catch (RuntimeException | StackOverflowError e) {
-      jsonCodecs.put(type, Optional.empty());
-      LOG.debug("Only Spring can read the entries of the cache '{}'", cache, e);
-      return null;
-    }
   }
 
   /** Distinguishes types such as two kinds of list by a first element. */

@@ -1,0 +1,61 @@
+package dev.trimaran.spring.cache;
+
+import dev.trimaran.client.codec.Encoding;
+import dev.trimaran.spring.graph.GraphCodec;
+import java.lang.reflect.Type;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Creates the second copy of a value, in JSON, which lets the Java API read Spring's entries. */
+final class JsonCopies {
+  private static final Logger LOG = LoggerFactory.getLogger(JsonCopies.class);
+
+  /** JSON repeats the names of fields, so ordinary rows are several times their graph's size. */
+  private static final long MAX_GROWTH = 8;
+
+  private static final long ALLOWANCE_BYTES = 16 * 1024;
+
+  private final GraphCodec graphs;
+
+  /** The encoding of each declared type, or empty if Jackson cannot work with the type at all. */
+  private final Map<Type, Optional<Encoding>> encodings = new ConcurrentHashMap<>();
+
+  JsonCopies(GraphCodec graphs) {
+    this.graphs = graphs;
+  }
+
+  /** Returns null if JSON cannot represent this value, or would be much larger than its graph. */
+  byte @Nullable [] of(Type type, GraphCodec.Encoded graph) {
+    long maxBytes = MAX_GROWTH * graph.bytes().length + ALLOWANCE_BYTES;
+    if (graph.hasCycle() || graph.treeBytes() > maxBytes) {
+      return null;
+    }
+    Encoding encoding = encodings.computeIfAbsent(type, JsonCopies::encodingOf).orElse(null);
+    if (encoding == null) {
+      return null;
+    }
+    try {
+      // Jackson calls getters, so it receives a detached copy, which cannot load an association.
+      Object copy = graphs.decode(graph.bytes());
+      encoding.checkSize(copy, maxBytes); // A getter can return much more than the fields hold.
+      return encoding.encode(copy);
+    } catch (RuntimeException | Error e) {
+      // The application did not ask for these getters, so even their errors must not fail its call.
+      LOG.debug("A value of the type {} is cached without a copy in JSON", type, e);
+      return null;
+    }
+  }
+
+  private static Optional<Encoding> encodingOf(Type type) {
+    try {
+      return Optional.of(Encoding.of(type));
+    } catch (RuntimeException | LinkageError | StackOverflowError e) {
+      LOG.debug("All values of the type {} are cached without a copy in JSON", type, e);
+      return Optional.empty();
+    }
+  }
+}
