@@ -2,6 +2,7 @@ package dev.trimaran.raft.client;
 
 import com.google.protobuf.ByteString;
 import dev.trimaran.base.hosting.DirectPort;
+import dev.trimaran.base.reflect.ProtobufVersion;
 import dev.trimaran.raft.client.NodeConnection.Method;
 import dev.trimaran.raft.client.etcd.ClusterGrpc;
 import dev.trimaran.raft.client.etcd.CompactionRequest;
@@ -85,6 +86,7 @@ public final class KvClient implements AutoCloseable {
       KvSecurity security,
       boolean requiresLeader,
       Map<String, DirectPort> local) {
+    ProtobufVersion.check();
     this.config = config;
     this.timeout = config.timeout();
     this.repetitions = null;
