@@ -140,7 +140,8 @@ public interface DistributedCache<K, V> extends KeyValueCache<K, V> {
 
   /**
    * Removes the keys of this cache, by scanning the keys of all caches. Keys that are being written
-   * or loaded during the call may remain.
+   * during the call may remain. A load that began before the call does not store its value, except
+   * on Redis and Valkey.
    */
   @Override
   void clear();

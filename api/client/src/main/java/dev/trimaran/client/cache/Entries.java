@@ -1,5 +1,6 @@
 package dev.trimaran.client.cache;
 
+import dev.trimaran.base.codec.Reservations;
 import dev.trimaran.client.api.CacheOptions;
 import dev.trimaran.client.failure.TrimaranException.Rejected;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,7 +88,9 @@ final class Entries {
         if (result.get(0) instanceof Resp.Failure(String text)) {
           throw CacheFailures.ofReply("the cache", text);
         }
-        if (result.get(0) instanceof byte[] value && result.get(1) instanceof Long ttlMs) {
+        if (result.get(0) instanceof byte[] value
+            && !Reservations.isReservation(value)
+            && result.get(1) instanceof Long ttlMs) {
           cache.complete(reserved.get(i), value, ttlMs);
         }
         values.add(result.get(0));
@@ -140,7 +144,20 @@ final class Entries {
     return pages;
   }
 
+  /** Finds the keys that have entries. */
   void scan(Consumer<List<Key>> found) {
+    scan("", keys -> found.accept(keys.filter(key -> !region.markers.isMarker(key)).toList()));
+  }
+
+  /** Finds the keys that are being loaded. */
+  void scanLoads(Consumer<List<Key>> found) {
+    LoadMarkers markers = region.markers;
+    scan(
+        LoadMarkers.LABEL,
+        keys -> found.accept(keys.filter(markers::isMarker).map(markers::loadedKey).toList()));
+  }
+
+  private void scan(String start, Consumer<Stream<Key>> found) {
     Object cursor = "0";
     do {
       List<?> reply =
@@ -151,12 +168,11 @@ final class Entries {
                   "SCAN",
                   cursor,
                   "MATCH",
-                  region.pattern(),
+                  region.pattern(start),
                   "COUNT",
                   PAGE_KEYS);
       cursor = Resp.toText(reply.get(0));
-      found.accept(
-          ((List<?>) reply.get(1)).stream().map(name -> region.key((byte[]) name)).toList());
+      found.accept(((List<?>) reply.get(1)).stream().map(name -> region.key((byte[]) name)));
     } while (!cursor.equals("0"));
   }
 }

@@ -23,11 +23,15 @@ final class HashSlots {
     int start = indexOf(key, '{', 0) + 1;
     int end = indexOf(key, '}', start);
     boolean hasTag = start < end && end < key.length;
+    return (hasTag ? crc(key, start, end) : crc(key, 0, key.length)) & (COUNT - 1);
+  }
+
+  static int crc(byte[] bytes, int start, int end) {
     int crc = 0;
-    for (int i = hasTag ? start : 0; i < (hasTag ? end : key.length); i++) {
-      crc = (crc << 8) ^ TABLE[((crc >> 8) ^ key[i]) & 0xff];
+    for (int i = start; i < end; i++) {
+      crc = (crc << 8) ^ TABLE[((crc >> 8) ^ bytes[i]) & 0xff];
     }
-    return crc & (COUNT - 1);
+    return crc & 0xffff;
   }
 
   private static int indexOf(byte[] key, char wanted, int from) {

@@ -2,7 +2,9 @@ package dev.trimaran.client.cache;
 
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Rejected;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -18,6 +20,7 @@ final class Load {
   private final Caches caches;
   private final Entries entries;
   private final Key key;
+  private final Key marker;
   private final byte[] name;
   private final List<?> expiry;
   private final Supplier<byte[]> loader;
@@ -26,6 +29,7 @@ final class Load {
     this.caches = caches;
     this.entries = entries;
     this.key = key;
+    this.marker = entries.region.markers.of(key);
     this.name = entries.region.name(key);
     this.expiry = expiry;
     this.loader = loader;
@@ -120,35 +124,68 @@ final class Load {
     }
     byte[] value = loader.get();
     if (!caches.hasLeases) {
-      store("SET", List.of(value, "NX"));
+      store(() -> entries.write("SET", key, List.of(value, "NX"), expiry));
     }
     return value;
   }
 
   private byte[] loadUnderLease(byte[] token) {
-    boolean isAnswered = false;
+    boolean isStored = false;
     try {
+      List<?> lifetime = List.of("PX", entries.options.loadLease().toMillis());
+      boolean isMarked = attempt(() -> entries.write("SET", marker, List.of(token), lifetime));
       byte[] value = loader.get();
-      isAnswered = store("SETLEASE", List.of(token, value));
+      if (isMarked) {
+        isStored = store(() -> fill(token, value));
+      }
       return value;
     } finally {
-      if (!isAnswered) {
+      if (!isStored) {
         // This thread may be interrupted, or may have just waited for an unreachable cache.
-        caches.inBackground(() -> release(token));
+        caches.inBackground(() -> {
+          release(token);
+          unmark(token);
+        });
       }
     }
   }
 
-  /** Returns false if the request failed, which is no reason to withhold the loaded value. */
-  private boolean store(String command, List<?> arguments) {
-    try {
-      if (entries.write(command, key, arguments, expiry)) {
-        entries.region.puts.increment();
-      }
-      return true;
-    } catch (TrimaranException e) {
-      caches.warnNotStored(e);
+  /** Stores the value and then removes the marker, in the order on which {@code clear} relies. */
+  private boolean fill(byte[] token, byte[] value) {
+    // A clear by release 0.5.0 deletes only the marker, and no clear finds an evicted marker.
+    if (!(entries.read("GET", entries.region.name(marker)) instanceof byte[] marked)
+        || !Arrays.equals(marked, token)) {
       return false;
+    }
+    byte[] set = entries.command("SETLEASE", key, List.of(token, value), expiry);
+    byte[] unmark = entries.command("DELIFEQ", marker, List.of(token), List.of());
+    return entries.write(List.of(key, marker), each -> each.equals(key) ? set : unmark) == 2;
+  }
+
+  private boolean store(BooleanSupplier write) {
+    boolean isStored = attempt(write);
+    if (isStored) {
+      entries.region.puts.increment();
+    }
+    return isStored;
+  }
+
+  /** Returns false if the write failed, which is no reason to withhold the loaded value. */
+  private boolean attempt(BooleanSupplier write) {
+    try {
+      return write.getAsBoolean();
+    } catch (TrimaranException e) {
+      // The removal of the marker makes a rejected write look partly applied.
+      caches.warnNotStored(e.getCause() instanceof Rejected cause ? cause : e);
+      return false;
+    }
+  }
+
+  private void unmark(byte[] token) {
+    try {
+      entries.write("DELIFEQ", marker, List.of(token), List.of());
+    } catch (TrimaranException e) {
+      LOG.debug("Cannot remove the marker of a load; it will expire", e);
     }
   }
 

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Region {
   final byte[] prefix;
+  final LoadMarkers markers;
   final LongAdder remoteHits = new LongAdder();
   final LongAdder nearHits = new LongAdder();
   final LongAdder misses = new LongAdder();
@@ -27,6 +28,7 @@ final class Region {
 
   Region(Key prefix) {
     this.prefix = prefix.bytes;
+    markers = new LoadMarkers(prefix.bytes);
   }
 
   /** Returns the key on the server. */
@@ -41,9 +43,9 @@ final class Region {
     return new Key(Arrays.copyOfRange(name, prefix.length, name.length));
   }
 
-  /** Returns the pattern for {@code SCAN}. */
-  String pattern() {
-    return new String(prefix, UTF_8).replaceAll("[\\\\*?\\[\\]]", "\\\\$0") + "*";
+  /** Returns the {@code SCAN} pattern for the keys that begin with {@code start}. */
+  String pattern(String start) {
+    return new String(prefix, UTF_8).replaceAll("[\\\\*?\\[\\]]", "\\\\$0") + start + "*";
   }
 
   @Nullable NearCache nearCache(CacheOptions options) {

@@ -1,5 +1,6 @@
 package dev.trimaran.client.cache;
 
+import dev.trimaran.base.codec.Reservations;
 import dev.trimaran.client.api.CacheStatistics;
 import dev.trimaran.client.api.Codec;
 import dev.trimaran.client.api.DistributedCache;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -50,11 +52,22 @@ final class TypedCache<K, V> implements DistributedCache<K, V> {
   }
 
   private byte[] encode(V value) {
-    return values.encode(Objects.requireNonNull(value, "the value must not be null"));
+    byte[] bytes = values.encode(Objects.requireNonNull(value, "the value must not be null"));
+    if (!isValue(bytes)) {
+      throw TrimaranException.usage(
+          "the value starts with the bytes that Spring's transactions reserve",
+          "use a codec that adds a prefix");
+    }
+    return bytes;
   }
 
   private Optional<V> decode(Object reply) {
-    return reply instanceof byte[] bytes ? Optional.of(values.decode(bytes)) : Optional.empty();
+    return isValue(reply) ? Optional.of(values.decode((byte[]) reply)) : Optional.empty();
+  }
+
+  private boolean isValue(@Nullable Object reply) {
+    return reply instanceof byte[] bytes
+        && (!Reservations.isReservation(bytes) || values instanceof Reservations.Reader);
   }
 
   private static long millis(Duration ttl) {
@@ -89,7 +102,7 @@ final class TypedCache<K, V> implements DistributedCache<K, V> {
   }
 
   private Optional<V> counted(Object reply) {
-    (reply instanceof byte[] ? region.remoteHits : region.misses).increment();
+    (isValue(reply) ? region.remoteHits : region.misses).increment();
     return decode(reply);
   }
 
@@ -107,7 +120,18 @@ final class TypedCache<K, V> implements DistributedCache<K, V> {
     Objects.requireNonNull(loader, "loader");
     // A key that could collide is rejected even if the other key's value is cached.
     Key checked = newKey(key);
-    return lookup(checked).orElseGet(() -> values.decode(load(key, expiry, loader).getOrLoad()));
+    return lookup(checked)
+        .orElseGet(() -> decodeLoaded(checked, load(key, expiry, loader)::getOrLoad));
+  }
+
+  /** Removes a reservation, because the server grants no lease for a key that exists. */
+  private V decodeLoaded(Key key, Supplier<byte[]> load) {
+    byte[] entry = load.get();
+    while (!isValue(entry)) {
+      entries.write("DEL", key, NONE, NONE);
+      entry = load.get();
+    }
+    return values.decode(entry);
   }
 
   @Override
@@ -119,8 +143,9 @@ final class TypedCache<K, V> implements DistributedCache<K, V> {
           "the soft TTL " + softTtl + " is not shorter than the TTL " + ttl,
           "shorten the soft TTL");
     }
-    return values.decode(
-        load(key, List.of("PX", millis(ttl), "SOFT", millis(softTtl)), loader).getOrRefresh());
+    return decodeLoaded(
+        key(key),
+        load(key, List.of("PX", millis(ttl), "SOFT", millis(softTtl)), loader)::getOrRefresh);
   }
 
   private Load load(K key, List<?> expiry, Function<? super K, ? extends V> loader) {
@@ -186,7 +211,9 @@ final class TypedCache<K, V> implements DistributedCache<K, V> {
     for (var backoff = new Backoff(); ; backoff.pause()) {
       byte[] old = entries.read("GET", region.name(key)) instanceof byte[] bytes ? bytes : null;
       Optional<V> next = change.apply(old == null ? Optional.empty() : decode(old.clone()));
-      byte[] encoded = next.map(value -> Codecs.forUpdate(values, old, value)).orElse(null);
+      byte[] encoded =
+          next.map(value -> Codecs.forUpdate(values, isValue(old) ? old : null, value))
+              .orElse(null);
       if (replace(encoded == null ? key : newKey(typedKey), old, encoded, expiry)) {
         return next;
       }
@@ -318,12 +345,19 @@ final class TypedCache<K, V> implements DistributedCache<K, V> {
     try {
       inPages(
           region.removals,
-          changed ->
-              entries.scan(found -> {
-                for (List<Key> page : entries.pages(found)) {
-                  changed.add(entries.write(page, key -> entries.command("DEL", key, NONE, NONE)));
-                }
-              }));
+          changed -> {
+            Consumer<List<Key>> delete =
+                found -> {
+                  for (List<Key> page : entries.pages(found)) {
+                    changed.add(
+                        entries.write(page, key -> entries.command("DEL", key, NONE, NONE)));
+                  }
+                };
+            // Deleting a key ends its lease. A load that the first scan misses has already stored
+            // its value, which the second scan finds. A single scan could miss both keys.
+            entries.scanLoads(delete);
+            entries.scan(delete);
+          });
     } finally {
       region.invalidateAll();
     }

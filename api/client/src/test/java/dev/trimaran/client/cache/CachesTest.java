@@ -158,10 +158,30 @@ class CachesTest {
   @Test
   void returnsALoadedValueWhenTheDiskOrTheMemoryIsFull() {
     Collections.addAll(
-        script, "_", "-MISCONF full", "_", "_", "*3\r\n+miss\r\n_\r\n+7", "-OOM full", ":1");
+        script, "_", "-MISCONF full", "_", "_", "*3\r\n+miss\r\n_\r\n+7", "-OOM full", ":1", ":0");
     assertThat(cache.getOrLoad("a", key -> "v")).isEqualTo("v");
     assertThat(cache.getOrLoad("a", key -> "w")).isEqualTo("w");
     Await.until("the lease is released", script::isEmpty);
+  }
+
+  @Test
+  void doesNotStoreALoadedValueWhoseMarkerIsGone() {
+    Collections.addAll(script, "_", "*3\r\n+miss\r\n_\r\n+7", "+OK", "_", ":1", ":1");
+    assertThat(cache.getOrLoad("a", key -> "v")).isEqualTo("v");
+    Await.until("the lease is released", script::isEmpty);
+    assertThat(cache.stats().puts()).isZero();
+  }
+
+  @Test
+  void aMarkerHasTheHashSlotOfItsKey() {
+    for (int i = 0; i < 300; i++) {
+      var region = new Region(new Key(("caches/" + i + "/").getBytes(UTF_8)));
+      for (String text : List.of("", "a", "{a}b", "a}", "{}")) {
+        var key = new Key(text.getBytes(UTF_8));
+        assertThat(HashSlots.of(region.name(region.markers.of(key))))
+            .isEqualTo(HashSlots.of(region.name(key)));
+      }
+    }
   }
 
   @Test

@@ -252,6 +252,18 @@ class CacheContractTest {
           IntStream.range(0, 100).boxed().collect(Collectors.toMap(i -> "k" + i, i -> "v" + i));
       cache.putAll(all);
       assertThat(cache.getAll(all.keySet())).isEqualTo(all);
+      for (String loaded : List.of("a", "b", "c", "{d}")) {
+        var other = client.cache("other", String.class, String.class);
+        other.getOrLoad(
+            loaded,
+            key -> {
+              assertThat(other.size()).isZero();
+              other.clear();
+              return "old";
+            });
+        assertThat(other.getOrLoad(loaded, key -> "new")).isEqualTo("new");
+        assertThat(other.remove(loaded)).isTrue();
+      }
       assertThat(cache.size()).isEqualTo(all.size());
 
       TrimaranNode node = cluster.nodes().getFirst().pause();
