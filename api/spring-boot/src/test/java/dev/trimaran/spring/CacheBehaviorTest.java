@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -127,7 +128,8 @@ class CacheBehaviorTest {
               boxes.put("put", 1);
               boxes.get("loaded", 1);
               cache(context).evict("evicted");
-              assertThat(keys.get()).containsExactly("evicted");
+              assertThat(keys.get()).containsExactly("put", "loaded");
+              assertThat(CompletableFuture.supplyAsync(keys).join()).containsExactly("evicted");
               if (!commits) {
                 status.setRollbackOnly();
               }

@@ -75,13 +75,13 @@ final class ClusterCaches implements CacheManager, SmartInitializingSingleton, D
     CacheProperties.One settings = properties.caches().get(name);
     var values = new ClusterValues(name, policy, beans);
     CacheOptions options = settings == null ? CacheOptions.defaults() : options(name, settings);
-    Codec<Object> keys =
-        Codec.of(key -> ClusterKeys.of(key).getBytes(UTF_8), bytes -> new String(bytes, UTF_8));
+    Codec<String> keys = Codec.of(key -> key.getBytes(UTF_8), bytes -> new String(bytes, UTF_8));
     return new Opened(
         new ClusterCache(
             name,
-            trimaran.cache(name, keys, values, options),
+            trimaran.cache(name, keys, new ClusterCache.Bytes(), options),
             trimaran.cache(name, Codec.of(String.class), values, options),
+            values,
             policy),
         values);
   }

@@ -2,13 +2,11 @@ package dev.trimaran.spring.cache;
 
 import dev.trimaran.base.value.KeyValueCache;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.spring.graph.UncacheableException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -54,33 +52,21 @@ final class StaleKeys {
     return marks.isEmpty() && markOfAll.get() == null;
   }
 
-  boolean contains(Object key) {
-    return !isEmpty() && (markOf(key) != null || markOfAll.get() != null);
-  }
-
-  private @Nullable Object markOf(Object key) {
-    return marks.isEmpty() ? null : text(key).map(marks::get).orElse(null);
-  }
-
-  private static Optional<String> text(Object key) {
-    try {
-      return Optional.of(ClusterKeys.of(key));
-    } catch (UncacheableException e) {
-      return Optional.empty(); // Such a key never has an entry.
-    }
+  boolean contains(String key) {
+    return !isEmpty() && (marks.containsKey(key) || markOfAll.get() != null);
   }
 
   /** Runs a write that replaces or removes the value of a key. */
-  boolean overwrite(Object key, BooleanSupplier write) {
-    Object mark = markOf(key);
+  boolean overwrite(String key, BooleanSupplier write) {
+    Object mark = marks.get(key);
     try {
       boolean result = write.getAsBoolean();
       if (mark != null) {
-        text(key).ifPresent(text -> marks.remove(text, mark));
+        marks.remove(key, mark);
       }
       return result;
     } catch (TrimaranException e) {
-      text(key).ifPresent(this::mark);
+      mark(key);
       throw e;
     }
   }

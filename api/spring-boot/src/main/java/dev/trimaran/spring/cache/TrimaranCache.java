@@ -1,5 +1,11 @@
 package dev.trimaran.spring.cache;
 
+import static dev.trimaran.cache.node.Codec.bytes;
+import static dev.trimaran.cache.node.Codec.strings;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.trimaran.base.codec.Reservations;
+import dev.trimaran.base.value.Codec;
 import dev.trimaran.cache.node.Cache;
 import dev.trimaran.cache.node.CacheFullException;
 import java.util.Map;
@@ -12,10 +18,37 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TrimaranCache extends CacheAdapter {
   private final Cache<Object, Object> cache;
+  private final Codec<Object> keys;
 
-  TrimaranCache(String name, Cache<Object, Object> cache, CachePolicy policy) {
-    super(name, cache, policy);
-    this.cache = cache;
+  /** Hides reservations from the native cache, which takes a decoded null for a miss. */
+  private record NativeValues(Codec<Object> values) implements Codec<Object> {
+    @Override
+    public byte[] encode(Object value) {
+      return values.encode(value);
+    }
+
+    @Override
+    @SuppressWarnings("NullAway")
+    public Object decode(byte[] entry) {
+      return Reservations.isReservation(entry) ? null : values.decode(entry);
+    }
+  }
+
+  TrimaranCache(
+      String name,
+      Cache<?, ?> node,
+      int database,
+      Codec<Object> keys,
+      Codec<Object> values,
+      CachePolicy policy) {
+    super(name, node.database(database, strings(), bytes()), values, policy);
+    this.keys = keys;
+    cache = node.database(database, keys, new NativeValues(values));
+  }
+
+  @Override
+  String text(Object key) {
+    return new String(keys.encode(key), UTF_8);
   }
 
   @Override

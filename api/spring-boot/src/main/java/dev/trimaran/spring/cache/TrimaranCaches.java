@@ -60,7 +60,7 @@ public final class TrimaranCaches implements CacheManager, AutoCloseable {
               + " instead");
     }
 
-    TrimaranCache opened = new TrimaranCache(name, node.database(number, keys, values), policy);
+    TrimaranCache opened = new TrimaranCache(name, node, number, keys, values, policy);
     caches.put(name, opened);
     return opened;
   }

@@ -16,6 +16,8 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cache.Cache;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.integration.transaction.PseudoTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 @Tag("slow")
 class CacheOutageTest {
@@ -31,10 +33,11 @@ class CacheOutageTest {
           .withUserConfiguration(Application.class)
           .withPropertyValues(
               "trimaran.cluster.redis=" + cluster.redisUri(),
+              "trimaran.cache.transaction-aware=true",
               "trimaran.cluster.cache-timeout=500ms")
           .run(context -> {
             List<ClusterCache> caches =
-                Stream.of("evicted", "put", "cleared", "flooded")
+                Stream.of("evicted", "put", "cleared", "flooded", "committed")
                     .map(context.getBean(ClusterCaches.class)::getCache)
                     .toList();
             Await.that("the cache accepts writes")
@@ -49,6 +52,8 @@ class CacheOutageTest {
             assertNotSent(() -> caches.get(0).evict("tea"));
             assertNotSent(() -> caches.get(1).put("tea", "new"));
             assertNotSent(caches.get(2)::clear);
+            new TransactionTemplate(new PseudoTransactionManager())
+                .executeWithoutResult(status -> caches.get(4).put("tea", "new"));
             IntStream.rangeClosed(0, StaleKeys.MAX_KEYS)
                 .forEach(key -> assertNotSent(() -> caches.get(3).evict(key)));
             for (Cache cache : caches) {

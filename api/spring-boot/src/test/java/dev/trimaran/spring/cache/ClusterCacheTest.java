@@ -28,8 +28,9 @@ class ClusterCacheTest {
             });
     return new ClusterCache(
         "prices",
-        (DistributedCache<Object, Object>) cache,
+        (DistributedCache<String, byte[]>) cache,
         (DistributedCache<String, Object>) cache,
+        new ValueCodec(null),
         TrimaranCacheTest.POLICY);
   }
 
