@@ -1,5 +1,6 @@
 package dev.trimaran.client.kv;
 
+import dev.trimaran.base.connection.OutboundProxies;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.Failures;
@@ -38,6 +39,10 @@ public final class RequestErrors {
       return unavailable(failure.text());
     }
     TrimaranException error = of(failure, config, config.addresses());
+    if (failure.kind() == KvException.Kind.UNREACHABLE
+        || failure.kind() == KvException.Kind.NO_ANSWER) {
+      error = withProxyAdvice(error, config);
+    }
     if (!failure.definite() || error.isDefinite()) {
       return error;
     }
@@ -47,6 +52,12 @@ public final class RequestErrors {
                 .formatted(String.join(", ", config.addresses()), config.timeout().toMillis())
             : error.message();
     return new Rejected(Rejected.Reason.UNAVAILABLE, error.code(), message, error.hint());
+  }
+
+  static TrimaranException withProxyAdvice(TrimaranException error, ServiceConfig config) {
+    return OutboundProxies.advice(config.addresses())
+        .map(advice -> error.withHint(error.hint() + "; " + advice))
+        .orElse(error);
   }
 
   /** Returns the failure of a call that a full store has left without an effect. */

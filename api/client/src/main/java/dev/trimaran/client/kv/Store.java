@@ -236,6 +236,11 @@ public final class Store implements AutoCloseable {
     return RequestErrors.forApplication(failure, connection.config()).causedBy(failure);
   }
 
+  /** Adds advice to a timeout if the JVM reaches the store through a proxy. */
+  public TrimaranException withProxyAdvice(TrimaranException timeout) {
+    return RequestErrors.withProxyAdvice(timeout, connection.config());
+  }
+
   /** Waits for a future, and returns whether it has succeeded or failed in time. */
   public static boolean completes(CompletableFuture<?> future, long nanos)
       throws InterruptedException {

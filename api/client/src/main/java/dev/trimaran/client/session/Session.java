@@ -139,10 +139,11 @@ public final class Session implements AutoCloseable {
     return lease;
   }
 
-  private static TrimaranException notOpened() {
-    return TrimaranException.unavailable(
-        "cannot open a session: the key-value store did not respond in time",
-        "check trimaran status, then try again");
+  private TrimaranException notOpened() {
+    return store.withProxyAdvice(
+        TrimaranException.unavailable(
+            "cannot open a session: the key-value store did not respond in time",
+            "check trimaran status, then try again"));
   }
 
   private void maintain(SessionLease lease, Validity validity) {

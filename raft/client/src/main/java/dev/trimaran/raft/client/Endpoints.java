@@ -95,12 +95,16 @@ final class Endpoints implements AutoCloseable {
   }
 
   private NodeConnection connection(String address) {
-    Supplier<NodeConnection> grpc = () -> new GrpcConnection(address, tls, config, requiresLeader);
+    Supplier<Transport> grpc = () -> new GrpcConnection(address, tls, config, requiresLeader);
     boolean limitsResponses =
         config.maxMessageBytes() < Integer.MAX_VALUE; // Only gRPC can do that.
-    return requiresLeader && !limitsResponses && !Boolean.getBoolean("trimaran.grpc-only")
-        ? new PlainConnection(address, tls, local.get(address), timeouts, grpc)
-        : grpc.get();
+    Transport first =
+        requiresLeader && !limitsResponses && !Boolean.getBoolean("trimaran.grpc-only")
+            ? new PlainConnection(address, tls, local.get(address), timeouts, grpc)
+            : grpc.get();
+    return requiresLeader && !local.containsKey(address)
+        ? new MonitoredConnection(first, config)
+        : first;
   }
 
   List<Integer> active() {

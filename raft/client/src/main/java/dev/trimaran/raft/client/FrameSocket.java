@@ -2,6 +2,7 @@ package dev.trimaran.raft.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.base.connection.OutboundProxies;
 import dev.trimaran.base.tls.Tls;
 import dev.trimaran.raft.client.frame.Frames;
 import io.grpc.Status;
@@ -16,11 +17,8 @@ import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
-import java.net.ProxySelector;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -56,10 +54,12 @@ final class FrameSocket {
     UNSUPPORTED
   }
 
+  private final String address;
   private final String host;
   private final int port;
   private final Optional<Tls> tls;
   private final Consumer<PlainCall<?>> fallback;
+  private final Runnable onInput;
   private final Thread writer;
   private volatile State state = State.CONNECTING;
   private volatile Socket socket = new Socket(Proxy.NO_PROXY);
@@ -71,12 +71,15 @@ final class FrameSocket {
   private int lastId;
 
   /** If the node does not support frames, the waiting calls go to {@code fallback}. */
-  FrameSocket(String address, Optional<Tls> tls, Consumer<PlainCall<?>> fallback) {
+  FrameSocket(
+      String address, Optional<Tls> tls, Consumer<PlainCall<?>> fallback, Runnable onInput) {
+    this.address = address;
     int colon = address.lastIndexOf(':');
     this.host = address.substring(0, colon).replace("[", "").replace("]", "");
     this.port = Integer.parseInt(address.substring(colon + 1));
     this.tls = tls;
     this.fallback = fallback;
+    this.onInput = onInput;
     this.writer = thread("trimaran-kv-writer").unstarted(this::write);
   }
 
@@ -127,6 +130,7 @@ final class FrameSocket {
       if (in == null) {
         end(State.UNSUPPORTED).forEach(fallback);
       } else {
+        onInput.run();
         writer.start();
         read(new DataInputStream(in));
       }
@@ -135,21 +139,9 @@ final class FrameSocket {
     }
   }
 
-  /** Follows the JVM's settings as gRPC does. */
-  private Proxy proxy() {
-    ProxySelector proxies = ProxySelector.getDefault();
-    try {
-      return proxies == null
-          ? Proxy.NO_PROXY
-          : proxies.select(new URI("https", null, host, port, null, null, null)).getFirst();
-    } catch (URISyntaxException e) {
-      return Proxy.NO_PROXY;
-    }
-  }
-
   /** Returns null if the greeting fails. gRPC then explains a failed tunnel or TLS handshake. */
   private @Nullable InputStream connect() throws IOException {
-    Proxy proxy = proxy();
+    Proxy proxy = OutboundProxies.select(address);
     if (proxy.type() == Proxy.Type.DIRECT) {
       dial();
     }
@@ -218,8 +210,8 @@ final class FrameSocket {
     while (true) {
       header.clear().put(0, awaitFrame(in));
       in.readFully(header.array(), 1, Frames.HEADER_BYTES - 1);
-      byte[] body = new byte[header.getInt()];
-      in.readFully(body);
+      onInput.run();
+      byte[] body = readBody(in, header.getInt());
       byte type = header.get();
       int id = header.getInt();
       PlainCall<?> call;
@@ -237,6 +229,21 @@ final class FrameSocket {
     }
   }
 
+  /** Reports each part, so that a large response on a slow link does not count as silence. */
+  private byte[] readBody(InputStream in, int length) throws IOException {
+    byte[] body = new byte[length];
+    int offset = 0;
+    while (offset < length) {
+      int count = in.read(body, offset, length - offset);
+      if (count < 0) {
+        throw new EOFException();
+      }
+      offset += count;
+      onInput.run();
+    }
+    return body;
+  }
+
   private byte awaitFrame(DataInputStream in) throws IOException {
     for (boolean hasPinged = false; ; hasPinged = true) {
       try {
@@ -245,12 +252,14 @@ final class FrameSocket {
         if (hasPinged) {
           throw e;
         }
-        synchronized (this) {
-          signals.add(Frames.empty(Frames.PING, 0));
-        }
-        LockSupport.unpark(writer);
+        ping();
       }
     }
+  }
+
+  synchronized void ping() {
+    signals.add(Frames.empty(Frames.PING, 0));
+    LockSupport.unpark(writer);
   }
 
   private void write() {

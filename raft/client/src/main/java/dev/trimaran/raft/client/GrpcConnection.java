@@ -26,9 +26,10 @@ import io.grpc.stub.StreamObserver;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** A connection to one node over gRPC. */
-final class GrpcConnection implements NodeConnection {
+final class GrpcConnection implements Transport {
   private static final Metadata.Key<String> TOKEN =
       Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
 
@@ -49,8 +50,10 @@ final class GrpcConnection implements NodeConnection {
    * connection and close it before any request is sent, and so may a proxy in front of a stopped
    * node. The resulting status is the same as for a connection that is lost in the middle of a
    * call.
+   *
+   * <p>This class also counts the input of the connection.
    */
-  private static final class Transmission extends ClientStreamTracer.Factory {
+  private final class Transmission extends ClientStreamTracer.Factory {
 
     private volatile boolean wasSent;
 
@@ -62,17 +65,32 @@ final class GrpcConnection implements NodeConnection {
         public void streamCreated(Attributes transport, Metadata sent) {
           wasSent = true;
         }
+
+        @Override
+        public void inboundWireSize(long bytes) {
+          received.addAndGet(bytes);
+        }
+
+        @Override
+        public void inboundTrailers(Metadata trailers) {
+          received.incrementAndGet();
+        }
       };
     }
   }
 
   private final String address;
   private final Optional<Tls> tls;
+  private final KvClientConfig config;
+  private final boolean requiresLeader;
   private final ManagedChannel channel;
+  private final AtomicLong received = new AtomicLong();
 
   GrpcConnection(String address, Optional<Tls> tls, KvClientConfig config, boolean requiresLeader) {
     this.address = address;
     this.tls = tls;
+    this.config = config;
+    this.requiresLeader = requiresLeader;
     ChannelCredentials credentials =
         tls.map(GrpcConnection::credentials).orElseGet(InsecureChannelCredentials::create);
     NettyChannelBuilder builder =
@@ -134,28 +152,27 @@ final class GrpcConnection implements NodeConnection {
 
   @Override
   public Runnable watch(WatchCreateRequest request, String token, WatchListener listener) {
+    CallOptions options = CallOptions.DEFAULT.withStreamTracerFactory(new Transmission());
     StreamObserver<WatchRequest> requests =
-        WatchGrpc.newStub(channel(token))
-            .watch(
-                new StreamObserver<>() {
-                  @Override
-                  public void onNext(WatchResponse response) {
-                    listener.response(response);
-                  }
+        ClientCalls.asyncBidiStreamingCall(
+            channel(token).newCall(WatchGrpc.getWatchMethod(), options),
+            new StreamObserver<>() {
+              @Override
+              public void onNext(WatchResponse response) {
+                listener.response(response);
+              }
 
-                  @Override
-                  public void onError(Throwable cause) {
-                    listener.ended(failure(Status.fromThrowable(cause), true));
-                  }
+              @Override
+              public void onError(Throwable cause) {
+                listener.ended(failure(Status.fromThrowable(cause), true));
+              }
 
-                  @Override
-                  public void onCompleted() {
-                    onError(
-                        Status.UNAVAILABLE
-                            .withDescription("the server ended the watch")
-                            .asException());
-                  }
-                });
+              @Override
+              public void onCompleted() {
+                onError(
+                    Status.UNAVAILABLE.withDescription("the server ended the watch").asException());
+              }
+            });
     requests.onNext(WatchRequest.newBuilder().setCreateRequest(request).build());
     return () -> requests.onError(Status.CANCELLED.asRuntimeException());
   }
@@ -199,6 +216,16 @@ final class GrpcConnection implements NodeConnection {
             + " failed: "
             + tls.get().explainAsClient(cause).message();
     return GrpcFailures.of(Status.UNAVAILABLE.withDescription(text).withCause(cause), true);
+  }
+
+  @Override
+  public long received() {
+    return received.get();
+  }
+
+  @Override
+  public Transport another() {
+    return new GrpcConnection(address, tls, config, requiresLeader);
   }
 
   @Override

@@ -123,8 +123,8 @@ public final class KvClient implements AutoCloseable {
 
   /**
    * Creates a client that uses only nodes which are in contact with the leader. Calls and watches
-   * leave a node that is partitioned or silent, and broken connections are detected by pings.
-   * Without a leader, even serializable reads fail.
+   * leave a node that is partitioned or silent, and a silent connection is replaced. Without a
+   * leader, even serializable reads fail.
    *
    * <p>Under load, the client moves to the leader. It uses plain frames instead of gRPC where a
    * node accepts them.

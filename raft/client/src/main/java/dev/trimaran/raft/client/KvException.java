@@ -2,6 +2,7 @@ package dev.trimaran.raft.client;
 
 import dev.trimaran.base.RequestFailure;
 import io.grpc.Status;
+import java.net.ConnectException;
 
 /**
  * The failure of a call. After a failed write, use {@link #definite} to find out whether the write
@@ -86,7 +87,9 @@ public final class KvException extends RuntimeException implements RequestFailur
   private static String text(Status status) {
     String description = status.getDescription();
     Throwable cause = status.getCause();
-    if (description == null || description.equals("io exception")) {
+    if (description == null
+        || description.equals("io exception")
+        || cause instanceof ConnectException) {
       String reason = cause == null ? null : cause.getMessage();
       return reason == null ? status.getCode().name() : reason;
     }

@@ -17,8 +17,8 @@ interface NodeConnection {
   record Method<Q, R>(MethodDescriptor<Q, R> descriptor, boolean idempotent) {}
 
   /**
-   * Makes exactly one attempt, and completes {@code reply} with the response or a {@link
-   * KvException}.
+   * Makes one attempt, which sends a write at most once, and completes {@code reply} with the
+   * response or a {@link KvException}.
    */
   <Q, R> void send(
       Method<Q, R> method, Q request, String token, long timeoutNanos, CompletableFuture<R> reply);

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * it accepts them, and otherwise over gRPC, whose classes are loaded only then. Every call requires
  * a leader.
  */
-final class PlainConnection implements NodeConnection {
+final class PlainConnection implements Transport {
   private static final Status TIMEOUT =
       Status.DEADLINE_EXCEEDED.withDescription("the node did not respond in time");
   private static final Status CLOSED = Status.UNAVAILABLE.withDescription("the client is closed");
@@ -31,14 +32,15 @@ final class PlainConnection implements NodeConnection {
   private final Optional<Tls> tls;
   private final @Nullable DirectPort direct;
   private final Timeouts timeouts;
-  private final Supplier<NodeConnection> newGrpc;
+  private final Supplier<Transport> newGrpc;
   private final Set<PlainCall<?>> calls = ConcurrentHashMap.newKeySet();
+  private final AtomicLong received = new AtomicLong();
   private volatile @Nullable FrameSocket socket;
   private volatile boolean isClosed;
 
-  // Guarded by this.
-  private @Nullable NodeConnection grpc;
-  private int rejections;
+  // Written only under this object's lock.
+  private volatile @Nullable Transport grpc;
+  private volatile int rejections;
   private long nextGreetingNanos = System.nanoTime();
 
   PlainConnection(
@@ -46,7 +48,7 @@ final class PlainConnection implements NodeConnection {
       Optional<Tls> tls,
       @Nullable DirectPort direct,
       Timeouts timeouts,
-      Supplier<NodeConnection> newGrpc) {
+      Supplier<Transport> newGrpc) {
     this.address = address;
     this.tls = tls;
     this.direct = direct;
@@ -118,7 +120,7 @@ final class PlainConnection implements NodeConnection {
     if (isClosed || System.nanoTime() - nextGreetingNanos < 0) {
       return false;
     }
-    var next = new FrameSocket(address, tls, this::sendGrpc);
+    var next = new FrameSocket(address, tls, this::sendGrpc, received::incrementAndGet);
     boolean isQueued = rejections == 0 && next.offer(call);
     next.start();
     socket = next;
@@ -148,6 +150,33 @@ final class PlainConnection implements NodeConnection {
       grpc = newGrpc.get();
     }
     return grpc;
+  }
+
+  @Override
+  public long received() {
+    Transport used = grpc;
+    return received.get() + (used == null ? 0 : used.received());
+  }
+
+  /**
+   * Until the first response, a call serves as the ping, so the timer does not wait for gRPC to
+   * load.
+   */
+  @Override
+  public void ping() {
+    FrameSocket current = socket;
+    if (current != null && current.state() == FrameSocket.State.OPEN) {
+      current.ping();
+    } else if (received() > 0 || calls.isEmpty()) {
+      Transport.super.ping();
+    }
+  }
+
+  @Override
+  public Transport another() {
+    var next = new PlainConnection(address, tls, direct, timeouts, newGrpc);
+    next.rejections = rejections; // Behind some proxies, a greeting takes seconds to fail.
+    return next;
   }
 
   @Override

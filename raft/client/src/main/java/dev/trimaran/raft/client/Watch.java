@@ -213,7 +213,9 @@ public final class Watch implements AutoCloseable {
       return;
     }
     cancelStream();
-    if (failure.kind() == KvException.Kind.DENIED
+    if (failure.equals(MonitoredConnection.REPLACED)) {
+      open();
+    } else if (failure.kind() == KvException.Kind.DENIED
         && !hasRenewedToken
         && tokens.discard(source.token)) {
       hasRenewedToken = true;

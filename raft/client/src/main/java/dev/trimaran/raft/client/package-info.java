@@ -6,7 +6,7 @@
  *   KvClient          the public API
  *     ├ UnaryCall     one request, with retries
  *     ├ Watch         one watch, with reconnection
- *     ├ Endpoints     one gRPC channel per server address
+ *     ├ Endpoints     one connection per server address
  *     ├ Tokens        logs in, and again when the server rejects the token
  *     └ GrpcFailures  decides whether a failed request may have been executed
  * </pre>

@@ -54,7 +54,9 @@ final class NodeChannels implements AutoCloseable {
               "Basic " + Base64.getEncoder().encodeToString(credentials));
         });
     return new NodeChannels(
-        config.nodes().stream().map(node -> channel(config, node)).toList(),
+        config.nodes().stream()
+            .<ManagedChannel>map(node -> new MonitoredChannel(() -> channel(config, node), config))
+            .toList(),
         headers,
         Handshakes.origin(config.transport()));
   }

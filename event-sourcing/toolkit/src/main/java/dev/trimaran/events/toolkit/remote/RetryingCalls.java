@@ -1,5 +1,6 @@
 package dev.trimaran.events.toolkit.remote;
 
+import dev.trimaran.base.connection.OutboundProxies;
 import dev.trimaran.base.retry.ExponentialBackoff;
 import dev.trimaran.events.client.failover.CallFailure;
 import dev.trimaran.events.client.failover.CallOutcome;
@@ -13,6 +14,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
+import java.net.ConnectException;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
@@ -143,6 +145,9 @@ final class RetryingCalls {
                       ? method.unknownOutcomeAdvice()
                       : "the request had no effect: try again later");
         };
+    if (failed.reason() == CallOutcome.Reason.EXHAUSTED && !failed.mostInformative().isResponse()) {
+      message += OutboundProxies.advice(channels.endpoints()).map("; "::concat).orElse("");
+    }
     return new EventLogException(isIndefinite ? Kind.INDEFINITE : Kind.UNAVAILABLE, message, cause);
   }
 
@@ -155,7 +160,11 @@ final class RetryingCalls {
     if (rejection.isPresent()) {
       return "the TLS handshake failed: " + rejection.get();
     }
-    String description = e.getStatus().getDescription();
+    // gRPC describes a failed connection by listing Netty's handlers.
+    String description =
+        e.getCause() instanceof ConnectException refused
+            ? refused.getMessage()
+            : e.getStatus().getDescription();
     return description == null ? e.getStatus().getCode().toString() : description;
   }
 }
