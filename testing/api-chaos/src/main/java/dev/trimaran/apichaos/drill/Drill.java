@@ -8,6 +8,7 @@ import dev.trimaran.chaos.process.cluster.Role;
 import dev.trimaran.chaos.process.cluster.UnavailableException;
 import dev.trimaran.chaos.process.run.Findings;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.raft.client.KvException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -15,13 +16,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
 
 /**
  * A fault of the whole cluster or of the application, with its own check. They run in this order.
  */
 public enum Drill {
+  /** Mostly waits, and affects only its own client, so it runs during {@link #CROWD}. */
+  SILENT,
   CROWD,
   OUTAGE,
   EMPTY,
@@ -29,6 +34,8 @@ public enum Drill {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
   private static final int NODES = 3;
+  private static final List<List<Drill>> GROUPS =
+      List.of(List.of(SILENT, CROWD), List.of(OUTAGE), List.of(EMPTY), List.of(FULL));
 
   /** Returns the name in reports and on the command line. */
   public String title() {
@@ -51,9 +58,19 @@ public enum Drill {
         new ClusterSpec(settings.server(), Set.of(Role.KV, Role.CACHE), NODES, 1, true, TIMEOUT);
     try (var cluster = ClusterUnderTest.prepare(spec, settings.directory())) {
       cluster.useFlags(node -> List.of("--quota-bytes=" + FullStoreDrill.QUOTA_BYTES));
-      for (Drill drill : new TreeSet<>(drills)) {
-        progress.accept("drill: " + drill.title());
-        results.put(drill, drill.run(new Stage(cluster, planted.contains(drill))));
+      for (List<Drill> group : GROUPS) {
+        Map<Drill, Future<Result>> running = new EnumMap<>(Drill.class);
+        try (var threads = Executors.newCachedThreadPool()) {
+          for (Drill drill : group.stream().filter(drills::contains).toList()) {
+            progress.accept("drill: " + drill.title());
+            running.put(
+                drill,
+                threads.submit(() -> drill.run(new Stage(cluster, planted.contains(drill)))));
+          }
+        }
+        for (var drill : running.entrySet()) {
+          results.put(drill.getKey(), resultOf(drill.getValue()));
+        }
       }
       if (keep || !results.values().stream().allMatch(result -> result.findings().ok())) {
         progress.accept("the logs and data of the drills are in " + cluster.directory());
@@ -65,18 +82,27 @@ public enum Drill {
     return results;
   }
 
+  private static Result resultOf(Future<Result> drill) throws IOException, InterruptedException {
+    try {
+      return drill.get();
+    } catch (ExecutionException e) {
+      throw new IOException("a drill could not run: " + e.getCause(), e.getCause());
+    }
+  }
+
   private Result run(Stage stage) throws IOException, InterruptedException {
     try {
       stage.startNodes();
       String summary =
           switch (this) {
+            case SILENT -> SilentConnectionDrill.run(stage);
             case CROWD -> CrowdDrill.run(stage);
             case OUTAGE -> CacheOutageDrill.run(stage);
             case EMPTY -> EmptyClusterDrill.run(stage);
             case FULL -> FullStoreDrill.run(stage);
           };
       return new Result(summary, stage.findings());
-    } catch (TrimaranException | UnavailableException e) {
+    } catch (TrimaranException | KvException | UnavailableException e) {
       return new Result(
           "not completed",
           stage.findings().plus(Findings.inconclusive(String.valueOf(e.getMessage()))));

@@ -39,12 +39,14 @@ final class Stage {
   }
 
   void startNodes() throws IOException, InterruptedException {
-    for (Node node : cluster.members()) {
-      if (!node.process().isAlive()) {
-        cluster.restart(node);
+    synchronized (cluster) { // Drills can run concurrently.
+      for (Node node : cluster.members()) {
+        if (!node.process().isAlive()) {
+          cluster.restart(node);
+        }
       }
+      cluster.awaitAll(WAIT);
     }
-    cluster.awaitAll(WAIT);
   }
 
   /** Runs a task on many threads at once, and waits for them. A failed call is a violation. */

@@ -49,6 +49,7 @@ public final class FaultProxy implements AutoCloseable {
   private final Map<String, String> forwarded = new ConcurrentSkipListMap<>();
 
   private final Set<Socket> clients = ConcurrentHashMap.newKeySet();
+  private final Set<Socket> silenced = ConcurrentHashMap.newKeySet();
   private final Set<Integer> usedPorts = ConcurrentHashMap.newKeySet();
   private final AtomicInteger lostReplies = new AtomicInteger();
   private volatile State state = State.CONNECTED;
@@ -61,10 +62,10 @@ public final class FaultProxy implements AutoCloseable {
     }
   }
 
-  private int listen(OptionalInt cachePort) throws IOException {
+  private int listen(OptionalInt fixedPort) throws IOException {
     var listener = new ServerSocket(FreePorts.pick(), 0, InetAddress.getByName(LOOPBACK));
     listeners.add(listener);
-    spawn(() -> accept(listener, cachePort));
+    spawn(() -> accept(listener, fixedPort));
     return listener.getLocalPort();
   }
 
@@ -76,6 +77,16 @@ public final class FaultProxy implements AutoCloseable {
   /** Returns the addresses that the application must use for the cache, separated by commas. */
   public String cacheAddresses() {
     return String.join(",", forwarded.values());
+  }
+
+  /** Returns a new address that leads to one of the store ports, as a load balancer does. */
+  public String forward(int storePort) throws IOException {
+    return LOOPBACK + ":" + listen(OptionalInt.of(storePort));
+  }
+
+  /** Discards all further data of the open connections. New connections work. */
+  public void silenceConnections() {
+    silenced.addAll(clients);
   }
 
   /** Delays all traffic until {@link #heal}. As with TCP, old requests then arrive late. */
@@ -105,30 +116,30 @@ public final class FaultProxy implements AutoCloseable {
     Thread.ofPlatform().daemon().name("fault-proxy").start(task);
   }
 
-  private void accept(ServerSocket listener, OptionalInt cachePort) {
+  private void accept(ServerSocket listener, OptionalInt fixedPort) {
     try {
       while (true) {
         Socket client = listener.accept();
         clients.add(client);
-        spawn(() -> serve(client, cachePort));
+        spawn(() -> serve(client, fixedPort));
       }
     } catch (IOException e) {
       // The proxy was closed.
     }
   }
 
-  private void serve(Socket client, OptionalInt cachePort) {
+  private void serve(Socket client, OptionalInt fixedPort) {
     try (client;
         var server = new Socket(Proxy.NO_PROXY)) {
       int port =
-          cachePort.isPresent()
-              ? cachePort.getAsInt()
+          fixedPort.isPresent()
+              ? fixedPort.getAsInt()
               : httpPort(new DataInputStream(client.getInputStream()));
-      if (cachePort.isPresent() || ports.contains(port)) {
+      if (fixedPort.isPresent() || ports.contains(port)) {
         waitDuring(State.PARTITIONED);
         server.connect(new InetSocketAddress(LOOPBACK, port));
         usedPorts.add(port);
-        if (cachePort.isEmpty()) {
+        if (fixedPort.isEmpty()) {
           client.getOutputStream().write("HTTP/1.1 200 OK\r\n\r\n".getBytes(ISO_8859_1));
         }
         spawn(() -> copy(client, server, false));
@@ -138,6 +149,7 @@ public final class FaultProxy implements AutoCloseable {
       // The node is down or the application is gone. Closing the socket reports the failure.
     } finally {
       clients.remove(client);
+      silenced.remove(client);
     }
   }
 
@@ -161,6 +173,9 @@ public final class FaultProxy implements AutoCloseable {
         waitDuring(State.PARTITIONED);
         if (length < 0) {
           return;
+        }
+        if (silenced.contains(isReply ? to : from)) {
+          continue;
         }
         if (isReply && state == State.LOSING_REPLIES) {
           lostReplies.incrementAndGet();

@@ -31,8 +31,8 @@ import picocli.CommandLine.Spec;
       "The applications use maps, locks, an election, a job and a near cache."
           + " The test kills, pauses and partitions applications and nodes, drops replies, and"
           + " deletes a node's data. It injects each fault at least once.",
-      "Drills on a second cluster follow: a crowd of threads, a long cache outage, a cluster that"
-          + " returns empty, and a full store."
+      "Drills on a second cluster follow: a silent connection, a crowd of threads, a long cache"
+          + " outage, a cluster that returns empty, and a full store."
     },
     footer = {"", "Example:", "  trimaran chaos api --embedded --seconds 120"})
 public final class ApiCommand extends TimedScenario {
@@ -57,8 +57,8 @@ public final class ApiCommand extends TimedScenario {
       split = ",",
       paramLabel = "DRILL",
       description =
-          "Drills to run: crowd, outage, empty or full. With only one of --faults and --drills,"
-              + " the other part is left out.")
+          "Drills to run: silent, crowd, outage, empty or full. With only one of --faults and"
+              + " --drills, the other part is left out.")
   private Set<Drill> drills = new HashSet<>();
 
   @Spec private @Nullable CommandSpec command;
@@ -72,6 +72,7 @@ public final class ApiCommand extends TimedScenario {
     JOB,
     WATCH,
     CACHE,
+    SILENT,
     CROWD,
     OUTAGE,
     EMPTY,

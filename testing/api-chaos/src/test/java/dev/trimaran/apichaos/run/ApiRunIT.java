@@ -51,7 +51,7 @@ class ApiRunIT {
         Drill.run(settings(), Set.of(Drill.values()), Set.of(), false, System.out::println);
     System.out.println(results);
     assertThat(results.values())
-        .hasSize(4)
+        .hasSize(Drill.values().length)
         .flatExtracting(result -> result.findings().violations())
         .isEmpty();
     if (!results.values().stream().allMatch(result -> result.findings().ok())) {
