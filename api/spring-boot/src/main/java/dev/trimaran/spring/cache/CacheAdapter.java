@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -44,6 +45,13 @@ public abstract class CacheAdapter extends AbstractValueAdaptingCache {
       task -> Thread.ofVirtual().name("trimaran-cache-load").start(task);
 
   final Uncacheables uncacheables;
+
+  /**
+   * For each key, the number of open transactions that may be computing its value in a future.
+   * Spring puts that value on the future's thread, where no transaction is visible.
+   */
+  final Map<String, Integer> awaited = new ConcurrentHashMap<>();
+
   private final String name;
   private final KeyValueCache<String, byte[]> entries;
   private final Codec<Object> values;
@@ -287,12 +295,22 @@ public abstract class CacheAdapter extends AbstractValueAdaptingCache {
 
   @Override
   public @Nullable CompletableFuture<?> retrieve(Object key) {
+    if (transaction() == null) {
+      String text = textOrNull(key);
+      return async(THREADS, () -> toValueWrapper(find(text, null)));
+    }
+    // After a miss, Spring calls the method on the thread that completes this future.
+    return async(Runnable::run, () -> retrieveNow(key));
+  }
+
+  @Nullable ValueWrapper retrieveNow(Object key) {
     String text = textOrNull(key);
     PendingChanges transaction = transaction();
-    // After a miss, Spring calls the method on the thread that completes this future.
-    return async(
-        transaction == null ? THREADS : Runnable::run,
-        () -> toValueWrapper(find(text, transaction)));
+    Object found = find(text, transaction);
+    if (found == null && text != null && transaction != null) {
+      transaction.awaitPut(text);
+    }
+    return toValueWrapper(found);
   }
 
   @Override
@@ -359,10 +377,12 @@ public abstract class CacheAdapter extends AbstractValueAdaptingCache {
       String text = text(key);
       byte[] bytes = encode(stored);
       PendingChanges transaction = transaction();
-      if (transaction == null) {
-        store(text, bytes);
-      } else {
+      if (transaction != null) {
         transaction.put(text, bytes);
+      } else if (isTransactionAware && awaited.containsKey(text)) {
+        remove(text);
+      } else {
+        store(text, bytes);
       }
     } catch (UncacheableException e) {
       evict(key); // The cached method has succeeded, so any previous value is stale.

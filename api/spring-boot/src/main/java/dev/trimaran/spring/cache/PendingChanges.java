@@ -63,6 +63,7 @@ final class PendingChanges {
   private final boolean isReadOnly;
   private final Map<String, Change> changes = new LinkedHashMap<>();
   private final Set<String> missed = new HashSet<>();
+  private final Set<String> awaited = new HashSet<>();
   private final AtomicBoolean hasWarned = new AtomicBoolean();
   private boolean clears;
 
@@ -90,6 +91,21 @@ final class PendingChanges {
       missed.clear(); // Treating a put as a write is always correct.
     }
     missed.add(key);
+  }
+
+  /** Keeps other threads from storing the result of a future before this transaction ends. */
+  void awaitPut(String key) {
+    if (!sharesLoads(key) && !awaited.contains(key)) {
+      awaited.add(key);
+      cache.awaited.merge(key, 1, Integer::sum);
+    }
+  }
+
+  private void stopAwaiting() {
+    for (String key : awaited) {
+      cache.awaited.computeIfPresent(key, (unused, count) -> count == 1 ? null : count - 1);
+    }
+    awaited.clear();
   }
 
   /** Must precede the load, which then completes the returned future on any thread. */
@@ -138,6 +154,7 @@ final class PendingChanges {
   }
 
   void commit() {
+    stopAwaiting();
     if (clears) {
       commitWithClear();
     } else {
@@ -203,6 +220,7 @@ final class PendingChanges {
   }
 
   void rollback() {
+    stopAwaiting();
     attempt(() -> changes.forEach(this::release));
   }
 

@@ -69,7 +69,7 @@ public final class TrimaranCache extends CacheAdapter {
   /** Answers on the calling thread, because a lookup sends no request. */
   @Override
   public @Nullable CompletableFuture<?> retrieve(Object key) {
-    ValueWrapper found = get(key);
+    ValueWrapper found = retrieveNow(key);
     return found == null ? null : CompletableFuture.completedFuture(found);
   }
 

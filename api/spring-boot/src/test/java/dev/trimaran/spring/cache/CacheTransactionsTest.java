@@ -221,6 +221,19 @@ class CacheTransactionsTest {
   }
 
   @Test
+  void doesNotPublishAnUncommittedResultFromTheThreadOfAFuture() {
+    rollBack(
+        PROPAGATION_REQUIRES_NEW,
+        () -> {
+          var unused = cache.retrieve("k");
+          CompletableFuture.runAsync(() -> cache.put("k", "uncommitted")).join();
+        });
+    assertPublished("k", null);
+    cache.put("k", "later");
+    assertPublished("k", "later");
+  }
+
+  @Test
   void aListenerSeesTheCommittedChangesAndAddsItsOwn() {
     commit(() -> {
       TransactionSynchronizationManager.registerSynchronization(
