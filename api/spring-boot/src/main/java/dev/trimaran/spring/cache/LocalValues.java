@@ -7,13 +7,16 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Encodes the values of the local cache. Java serialization is preferred, because it respects a
- * class's own {@code readResolve}. The fields are copied instead if serialization fails or changes
- * the value.
+ * Encodes the values of the local cache. Java serialization is preferred, because it supports more
+ * of the JDK's classes. The fields are copied instead if serialization fails or changes the value.
  */
 record LocalValues(ValueCodec serialization, GraphCodec graphs) implements Codec<Object> {
   /** Precedes a graph. A serialization stream starts with 0xAC. */
   private static final byte GRAPH = 0;
+
+  LocalValues {
+    graphs = graphs.local();
+  }
 
   @Override
   public byte[] encode(Object value) {
@@ -22,20 +25,30 @@ record LocalValues(ValueCodec serialization, GraphCodec graphs) implements Codec
       byte[] bytes = serialization.encode(value);
       Object copy = serialization.decode(bytes);
       serialized = bytes;
-      if (GraphCodec.difference(value, copy) == null) {
+      if (GraphCodec.checkSerialized(value, copy, false)) {
         return serialized;
       }
-    } catch (RuntimeException | StackOverflowError ignored) {
+    } catch (RuntimeException | StackOverflowError | LinkageError ignored) {
       // If the fields cannot be copied either, that failure names the field.
     }
     try {
       byte[] graph = graphs.encode(value);
       return ByteBuffer.allocate(1 + graph.length).put(GRAPH).put(graph).array();
     } catch (UncacheableException e) {
-      if (serialized == null) {
+      if (serialized == null || !worksWithoutTransients(value, serialized)) {
         throw e;
       }
       return serialized; // The class has declared that it can do without its transient fields.
+    }
+  }
+
+  /** A difference alone is no obstacle, because an object such as a lock never equals its copy. */
+  private boolean worksWithoutTransients(Object value, byte[] serialized) {
+    try {
+      GraphCodec.checkSerialized(value, serialization.decode(serialized), true);
+      return true;
+    } catch (RuntimeException | StackOverflowError | LinkageError e) {
+      return !(e instanceof UncacheableException);
     }
   }
 

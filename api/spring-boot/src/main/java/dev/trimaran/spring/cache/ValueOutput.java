@@ -1,5 +1,6 @@
 package dev.trimaran.spring.cache;
 
+import dev.trimaran.spring.graph.Singletons;
 import java.io.IOException;
 import java.io.InvalidObjectException;
 import java.io.ObjectOutputStream;
@@ -42,6 +43,11 @@ final class ValueOutput extends ObjectOutputStream {
 
   @Override
   protected Object replaceObject(Object value) {
+    Class<?> type = value.getClass();
+    String constant = Singletons.of(type).nameOf(value);
+    if (!constant.isEmpty()) {
+      return new Recipe(() -> Singletons.of(type).named(constant));
+    }
     return switch (value) {
       // A deserialized hash table can have another capacity, and therefore another order.
       case Object table

@@ -179,13 +179,23 @@ record ContainerForm(Class<?> type, Setting setting, Factory factory) implements
     List<@Nullable Object> elements = in.readAll();
     switch (container) {
       case List list -> list.addAll(elements);
-      case Map map ->
-          in.defer(() -> {
-            for (int i = 0; i < elements.size(); i += 2) {
-              map.put(elements.get(i), elements.get(i + 1));
-            }
-          });
-      default -> in.defer(() -> ((Collection) container).addAll(elements));
+      case Map map -> {
+        List<@Nullable Object> keys = new ArrayList<>(elements.size() / 2);
+        for (int i = 0; i < elements.size(); i += 2) {
+          keys.add(elements.get(i));
+        }
+        Tables.fill(
+            map,
+            keys,
+            in,
+            () -> {
+              for (int i = 0; i < elements.size(); i += 2) {
+                map.put(elements.get(i), elements.get(i + 1));
+              }
+            });
+      }
+      default ->
+          Tables.fill(container, elements, in, () -> ((Collection) container).addAll(elements));
     }
   }
 }

@@ -153,7 +153,7 @@ final class Forms {
 
     @Override
     public Object read(GraphReader in) throws DecodeException {
-      int length = in.bytes.count(1);
+      int length = in.readArrayLength();
       Object array = Array.newInstance(type.getComponentType(), length);
       GraphReader.Open open = in.open(array);
       for (int i = 0; i < length; i++) {

@@ -6,36 +6,14 @@ import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.reflect.Comparison;
 import dev.trimaran.base.reflect.Difference;
 import dev.trimaran.base.value.Codec;
-import java.lang.reflect.Field;
 import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 
 /** Encodes any objects by their fields. This class is thread-safe. */
 public final class GraphCodec implements Codec<Object> {
-  /** Compares all fields, and never touches an association that has not been loaded. */
-  private static final Comparison.Rules RULES =
-      new Comparison.Rules() {
-        @Override
-        public boolean ignores(Object owner, Field field) {
-          return false;
-        }
-
-        @Override
-        public Object unwrap(Object value) {
-          Object target = Wrappers.targetOf(value);
-          return target == null ? LazyAssociations.withoutProxy(value) : unwrap(target);
-        }
-
-        @Override
-        public Comparison.Verdict judge(@Nullable Object written, @Nullable Object read) {
-          boolean isUnloaded = LazyAssociations.isUnloaded(written);
-          if (isUnloaded != LazyAssociations.isUnloaded(read)) {
-            return Comparison.Verdict.DIFFERENT;
-          }
-          return isUnloaded ? Comparison.Verdict.SAME : Comparison.Verdict.UNDECIDED;
-        }
-      };
+  private static final CopyRules EXACT = new CopyRules();
+  private static final CopyRules RESTORED = new CopyRules.Restored();
 
   /**
    * The bytes of a value, and the form of its graph.
@@ -46,12 +24,23 @@ public final class GraphCodec implements Codec<Object> {
   public record Encoded(byte[] bytes, boolean hasCycle, long treeBytes) {}
 
   private final Forms forms;
+  private final boolean isSameJvm;
 
   /**
    * Creates a codec. The beans supply Hibernate's session factories, if the application has any.
    */
   public GraphCodec(BeanFactory beans) {
-    forms = new Forms(beans);
+    this(new Forms(beans), false);
+  }
+
+  private GraphCodec(Forms forms, boolean isSameJvm) {
+    this.forms = forms;
+    this.isSameJvm = isSameJvm;
+  }
+
+  /** Returns a codec for entries that stay in this JVM, where enums keep their hash codes. */
+  public GraphCodec local() {
+    return new GraphCodec(forms, true);
   }
 
   /** Allows entries to contain the classes that a type mentions. */
@@ -65,7 +54,16 @@ public final class GraphCodec implements Codec<Object> {
 
   /** Returns how a hit would differ from a value, or null if it would not. */
   public static @Nullable Difference difference(Object value, Object copy) {
-    return Comparison.between(value, copy, RULES);
+    return Comparison.between(value, copy, EXACT);
+  }
+
+  /**
+   * Returns whether Java serialization has kept the fields of a value.
+   *
+   * @throws UncacheableException if the copy has invalid hash codes, or duplicates a singleton
+   */
+  public static boolean checkSerialized(Object value, Object copy, boolean ignoresTransients) {
+    return Comparison.between(value, copy, new CopyRules.Serialized(ignoresTransients)) == null;
   }
 
   /** Returns bytes that decode to an equal value, or throws an {@link UncacheableException}. */
@@ -82,10 +80,14 @@ public final class GraphCodec implements Codec<Object> {
       var out = new GraphWriter(forms);
       out.write(value, "");
       encoded = out.result();
-      difference = difference(value, decode(encoded.bytes));
+      difference = Comparison.between(value, read(encoded.bytes), RESTORED);
     } catch (UncacheableException e) {
       throw e.inside(Comparison.rootName(value));
-    } catch (RuntimeException | StackOverflowError | LinkageError e) {
+    } catch (DecodeException
+        | RuntimeException
+        | StackOverflowError
+        | LinkageError
+        | AssertionError e) {
       throw new UncacheableException(Comparison.rootName(value) + " cannot be copied: " + e, e);
     }
     if (difference != null) {
@@ -97,12 +99,18 @@ public final class GraphCodec implements Codec<Object> {
   @Override
   public Object decode(byte[] bytes) {
     try {
-      var in = new GraphReader(forms, bytes);
-      Object value = requireNonNull(in.read(), "the entry is null");
-      in.bytes.end();
-      return value;
-    } catch (DecodeException | StackOverflowError e) {
+      return read(bytes);
+    } catch (UncacheableException e) {
+      throw new IllegalArgumentException("value" + e.getMessage(), e);
+    } catch (DecodeException | StackOverflowError | LinkageError | AssertionError e) {
       throw new IllegalArgumentException("the entry is damaged or nested too deeply", e);
     }
+  }
+
+  private Object read(byte[] bytes) throws DecodeException {
+    var in = new GraphReader(forms, bytes, isSameJvm);
+    Object value = requireNonNull(in.read(), "the entry is null");
+    in.bytes.end();
+    return value;
   }
 }

@@ -5,6 +5,7 @@ import dev.trimaran.base.codec.Decoder;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,17 +22,31 @@ final class GraphReader {
   /** An object that is being read, and the reader's state before that object. */
   record Open(int number, int outerLowest, int firstDeferred) {}
 
+  private record Deferred(Phase phase, Runnable action) {}
+
   final Decoder bytes;
+  final Budget budget;
+  final StoredHashes storedHashes;
   final Forms forms;
   private final List<Form> usedForms = new ArrayList<>();
   private final List<Object> objects = new ArrayList<>();
-  private final BitSet incomplete = new BitSet();
-  private final List<Runnable> deferred = new ArrayList<>();
+  private final List<Deferred> deferred = new ArrayList<>();
 
-  /** The lowest number of an incomplete object to which the innermost open object refers. */
+  /** Bits are only ever set, because clearing the highest bit scans the whole set. */
+  private final BitSet complete = new BitSet();
+
+  /** Each element takes a byte, so all arrays together are no longer than the entry. */
+  private int unclaimedElements;
+
+  private int depth;
+
+  /** The lowest number of an incomplete object to which the current object refers. */
   private int lowest = NO_CYCLE;
 
-  GraphReader(Forms forms, byte[] encoded) {
+  GraphReader(Forms forms, byte[] encoded, boolean isSameJvm) {
+    budget = new Budget(encoded.length);
+    storedHashes = new StoredHashes(isSameJvm);
+    unclaimedElements = encoded.length;
     this.forms = forms;
     bytes = new Decoder(ByteBuffer.wrap(encoded));
   }
@@ -42,15 +57,37 @@ final class GraphReader {
       case GraphWriter.NULL -> null;
       case GraphWriter.REFERENCE -> {
         int number = Math.toIntExact(bytes.varint());
-        lowest = incomplete.get(number) ? Math.min(lowest, number) : lowest;
+        lowest = complete.get(number) ? lowest : Math.min(lowest, number);
         yield objects.get(number);
       }
       case GraphWriter.NEW_FORM -> {
         usedForms.add(forms.named(bytes.string(), bytes.varint()));
-        yield usedForms.getLast().read(this);
+        yield read(usedForms.getLast());
       }
-      default -> usedForms.get(tag - GraphWriter.FIRST_FORM).read(this);
+      default -> read(usedForms.get(tag - GraphWriter.FIRST_FORM));
     };
+  }
+
+  private Object read(Form form) throws DecodeException {
+    if (depth == GraphWriter.MAX_DEPTH) {
+      throw new IllegalArgumentException("the entry is nested too deeply");
+    }
+    int outerLowest = lowest;
+    lowest = NO_CYCLE;
+    depth++;
+    Object value = form.read(this);
+    depth--;
+    lowest = Math.min(lowest, outerLowest);
+    return value;
+  }
+
+  int readArrayLength() throws DecodeException {
+    int length = bytes.count(1);
+    if (length > unclaimedElements) {
+      throw new IllegalArgumentException("the entry is too short for its arrays");
+    }
+    unclaimedElements -= length;
+    return length;
   }
 
   List<@Nullable Object> readAll() throws DecodeException {
@@ -63,7 +100,9 @@ final class GraphReader {
 
   /** Numbers an object that was constructed from its parts, and returns it. */
   Object register(Object value) {
-    incomplete.set(objects.size(), lowest != NO_CYCLE);
+    if (!isInCycle()) {
+      complete.set(objects.size());
+    }
     objects.add(value);
     return value;
   }
@@ -71,23 +110,39 @@ final class GraphReader {
   /** Numbers an object before its parts are read, so that the parts can refer to it. */
   Open open(Object value) {
     var open = new Open(objects.size(), lowest, deferred.size());
-    incomplete.set(objects.size());
     objects.add(value);
     lowest = NO_CYCLE;
     return open;
   }
 
-  /** Runs an action once all objects that the innermost open object refers to have their fields. */
-  void defer(Runnable action) {
-    deferred.add(action);
+  /** Makes later references to an object return its replacement. */
+  void replace(Open open, Object replacement) {
+    objects.set(open.number, replacement);
+  }
+
+  /** Returns whether the parts of the current object refer to an object that is incomplete. */
+  boolean isInCycle() {
+    return lowest != NO_CYCLE;
+  }
+
+  /** Runs an action once all objects that the current object refers to have their fields. */
+  void defer(Phase phase, Runnable action) {
+    if (isInCycle()) {
+      deferred.add(new Deferred(phase, action));
+    } else {
+      action.run();
+    }
   }
 
   Object close(Open open) {
     if (lowest >= open.number) {
-      List<Runnable> due = deferred.subList(open.firstDeferred, deferred.size());
-      due.forEach(Runnable::run);
-      due.clear();
-      incomplete.clear(open.number, objects.size());
+      if (deferred.size() > open.firstDeferred) {
+        List<Deferred> due = deferred.subList(open.firstDeferred, deferred.size());
+        due.sort(Comparator.comparing(Deferred::phase));
+        due.forEach(each -> each.action.run());
+        due.clear();
+      }
+      complete.set(open.number, objects.size());
       lowest = NO_CYCLE;
     }
     lowest = Math.min(lowest, open.outerLowest);

@@ -41,6 +41,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TimeZone;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -104,7 +105,7 @@ final class JdkValues {
           form(
               Pattern.class,
               pattern -> Parts.of(pattern.pattern(), pattern.flags()),
-              parts -> Pattern.compile(parts.get(0), parts.<Integer>get(1))),
+              JdkValues::pattern),
           one(AtomicBoolean.class, AtomicBoolean::get, AtomicBoolean::new),
           one(AtomicInteger.class, AtomicInteger::get, AtomicInteger::new),
           one(AtomicLong.class, AtomicLong::get, AtomicLong::new),
@@ -132,6 +133,9 @@ final class JdkValues {
           entry(Map.Entry.class, pair -> pair),
           constant("ReverseOrder", Comparator.reverseOrder()),
           constant("CaseInsensitiveOrder", String.CASE_INSENSITIVE_ORDER));
+
+  static final Set<Class<?>> PARSED_IN_QUADRATIC_TIME =
+      Set.of(BigDecimal.class, BigInteger.class, Pattern.class, Locale.class);
 
   private JdkValues() {}
 
@@ -183,6 +187,15 @@ final class JdkValues {
     time.setLenient(parts.<Boolean>get(4));
     time.setTime(parts.get(5));
     return time;
+  }
+
+  private static Pattern pattern(Parts parts) {
+    int flags = parts.<Integer>get(1);
+    if ((flags & Pattern.CANON_EQ) != 0) {
+      throw UncacheableException.containing(
+          Pattern.class, "whose flag CANON_EQ can take exponential time to compile");
+    }
+    return Pattern.compile(parts.get(0), flags);
   }
 
   private static URL url(String text) {

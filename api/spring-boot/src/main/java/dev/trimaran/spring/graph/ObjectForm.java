@@ -1,20 +1,20 @@
 package dev.trimaran.spring.graph;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
 
 import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.codec.Digests;
 import dev.trimaran.base.reflect.ClassFields;
+import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.util.AbstractCollection;
 import java.util.AbstractList;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -23,25 +23,26 @@ import java.util.LinkedHashSet;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.SpringProxy;
 import org.springframework.beans.BeanUtils;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.objenesis.SpringObjenesis;
+import org.springframework.objenesis.instantiator.ObjectInstantiator;
 import org.springframework.stereotype.Component;
 import org.springframework.util.ReflectionUtils;
 
 /**
  * An object of the application or of a library, as the values of all its fields, including
- * transient ones. An object that is a constant of its own class, such as a singleton, is written as
- * its name.
+ * transient ones. An object that is one of the {@link Singletons} is written as its name.
  */
 final class ObjectForm implements Form {
-  private static final SpringObjenesis ALLOCATOR = new SpringObjenesis();
+  private static final PerClass<ObjectInstantiator<?>> ALLOCATORS =
+      new PerClass<>(type -> new SpringObjenesis().getInstantiatorOf(type));
 
   private static final Set<Class<?>> STATELESS_BASES =
       Set.of(
@@ -64,7 +65,9 @@ final class ObjectForm implements Form {
   private final Class<?> type;
   private final List<Field> fields;
   private final List<String> steps;
-  private final Map<String, Object> constants = new TreeMap<>();
+  private final Singletons singletons;
+  private final Restorer restorer;
+  private final int[] containerFields;
   private final boolean hasElements;
   private final long shape;
 
@@ -76,6 +79,10 @@ final class ObjectForm implements Form {
     this.type = type;
     fields = ClassFields.of(type).all();
     steps = fields.stream().map(field -> "." + field.getName()).toList();
+    containerFields =
+        IntStream.range(0, fields.size())
+            .filter(i -> Tables.isContainer(fields.get(i).getType()))
+            .toArray();
     hasElements = CONTAINER_BASES.contains(ClassFields.of(type).jdkBase());
     constructor = type.isRecord() || hasElements ? findConstructor() : null;
     String description =
@@ -83,16 +90,8 @@ final class ObjectForm implements Form {
             .map(field -> field.getGenericType().getTypeName() + " " + field.getName())
             .collect(Collectors.joining(",", type.getGenericSuperclass() + ":", ""));
     shape = HexFormat.fromHexDigitsToLong(Digests.sha256Hex(description.getBytes(UTF_8)), 0, 16);
-    for (Field field : type.getDeclaredFields()) {
-      if (!type.isRecord()
-          && Modifier.isStatic(field.getModifiers())
-          && Modifier.isFinal(field.getModifiers())
-          && field.getType().isAssignableFrom(type)
-          && field.trySetAccessible()) {
-        Optional.ofNullable(ClassFields.get(field, null))
-            .ifPresent(value -> constants.put(field.getName(), value));
-      }
-    }
+    singletons = Singletons.of(type);
+    restorer = new Restorer(type, hasElements);
   }
 
   private static void check(Class<?> type) {
@@ -137,12 +136,7 @@ final class ObjectForm implements Form {
 
   /** Returns the name of the constant that holds an object, or an empty string. */
   String constantName(Object value) {
-    for (Map.Entry<String, Object> constant : constants.entrySet()) {
-      if (constant.getValue() == value) {
-        return constant.getKey();
-      }
-    }
-    return "";
+    return singletons.nameOf(value);
   }
 
   @Override
@@ -172,46 +166,102 @@ final class ObjectForm implements Form {
   @Override
   public Object read(GraphReader in) throws DecodeException {
     if (type.isRecord()) {
-      @Nullable Object[] components = new Object[fields.size()];
-      for (int i = 0; i < components.length; i++) {
-        components[i] = in.read();
-      }
-      return in.register(create(components));
+      return in.register(restorer.finish(readRecord(in), in));
     }
     String constant = in.bytes.string();
     if (!constant.isEmpty()) {
-      return requireNonNull(constants.get(constant), "the class has no such constant");
+      return singletons.named(constant);
     }
     Object value = create();
     GraphReader.Open open = in.open(value);
-    for (Field field : fields) {
-      ReflectionUtils.setField(field, value, in.read());
+    for (int i = 0; i < fields.size(); i++) {
+      set(fields.get(i), value, readField(i, in));
     }
     if (hasElements) {
       ContainerForm.readElements(value, in);
-    } else if (value instanceof Map || value instanceof Set) {
-      in.defer(() -> checkLookups(value));
     }
+    in.replace(open, restorer.finish(value, in));
     return in.close(open);
+  }
+
+  private Object readRecord(GraphReader in) throws DecodeException {
+    @Nullable Object[] components = new Object[fields.size()];
+    for (int i = 0; i < components.length; i++) {
+      components[i] = readField(i, in);
+    }
+    Object value = create(components);
+    // Each of many constructors may copy the same shared collection.
+    for (int i : containerFields) {
+      if (ClassFields.get(fields.get(i), value) != components[i]) {
+        in.budget.spend((double) Long.BYTES * sizeIfKnown(components[i]));
+      }
+    }
+    return value;
+  }
+
+  private static int sizeIfKnown(@Nullable Object component) {
+    try {
+      return Tables.sizeOf(component);
+    } catch (RuntimeException e) {
+      return 0; // A constructor can wrap an unloaded association, but cannot have copied it.
+    }
+  }
+
+  private @Nullable Object readField(int index, GraphReader in) throws DecodeException {
+    try {
+      return in.read();
+    } catch (UncacheableException e) {
+      throw e.inside(steps.get(index));
+    }
   }
 
   Object create(@Nullable Object... arguments) {
     return constructor == null
-        ? ALLOCATOR.newInstance(type)
+        ? ALLOCATORS.get(type).newInstance()
         : BeanUtils.instantiateClass(constructor, arguments);
   }
 
-  /**
-   * A library's hash table is copied as it is, but hash codes such as an enum's differ between
-   * JVMs.
-   */
-  private void checkLookups(Object table) {
-    boolean findsKeys =
-        table instanceof Map<?, ?> map
-            ? map.keySet().stream().allMatch(map::containsKey)
-            : ((Set<?>) table).stream().allMatch(((Set<?>) table)::contains);
-    if (!findsKeys) {
-      throw new IllegalArgumentException("the hash codes in a " + name() + " differ in its copy");
+  /** Sets an accessible field. Since JDK 26, the JVM can deny that for a final field. */
+  static void set(Field field, Object owner, @Nullable Object value) {
+    try {
+      field.set(owner, value);
+    } catch (IllegalAccessException e) {
+      throw UncacheableException.containing(
+          owner.getClass(),
+          "whose final field %s can be set only if Java starts with --enable-final-field-mutation=%s"
+              .formatted(
+                  field.getName(),
+                  Objects.requireNonNullElse(
+                      ObjectForm.class.getModule().getName(), "ALL-UNNAMED")));
     }
+  }
+
+  static @Nullable Object emptyValue(Field field) {
+    return Array.get(Array.newInstance(field.getType(), 1), 0);
+  }
+
+  static void clear(List<Field> fields, Object owner) {
+    fields.forEach(field -> set(field, owner, emptyValue(field)));
+  }
+
+  /** Returns a shallow copy in the state in which {@code defaultReadObject} leaves an object. */
+  @SuppressWarnings({"unchecked", "rawtypes"}) // The elements are added as they were found.
+  static Object withoutTransients(Object value) {
+    Class<?> type = value.getClass();
+    boolean hasElements = CONTAINER_BASES.contains(ClassFields.of(type).jdkBase());
+    Object copy =
+        hasElements ? BeanUtils.instantiateClass(type) : ALLOCATORS.get(type).newInstance();
+    if (hasElements && copy instanceof Map map) {
+      map.putAll((Map) value);
+    } else if (hasElements) {
+      ((Collection) copy).addAll((Collection) value);
+    }
+    for (Field field : ClassFields.of(type).all()) {
+      set(
+          field,
+          copy,
+          Hooks.isTransient(field) ? emptyValue(field) : ClassFields.get(field, value));
+    }
+    return copy;
   }
 }

@@ -37,6 +37,11 @@ record PartsForm<T>(
 
   @Override
   public Object read(GraphReader in) throws DecodeException {
-    return in.register(join.apply(new Parts(in.readAll())));
+    var parts = new Parts(in.readAll());
+    if (JdkValues.PARSED_IN_QUADRATIC_TIME.contains(type)) {
+      double length = parts.<String>get(0).length();
+      in.budget.spend(length * length / 32);
+    }
+    return in.register(join.apply(parts));
   }
 }

@@ -18,6 +18,11 @@ public final class UncacheableException extends IllegalArgumentException {
     return new UncacheableException(" is a " + type.getTypeName() + ", " + reason, null);
   }
 
+  /** Describes an object whose exact path is unknown, because it was found in the copy. */
+  static UncacheableException containing(Class<?> type, String reason) {
+    return new UncacheableException(" contains a " + type.getTypeName() + ", " + reason, null);
+  }
+
   /** Adds a step to the start of the path, and returns this exception. */
   public UncacheableException inside(String step) {
     path = step + path.substring(0, Math.min(path.length(), MAX_PATH_LENGTH));

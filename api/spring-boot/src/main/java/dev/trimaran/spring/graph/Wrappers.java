@@ -95,10 +95,23 @@ final class Wrappers {
     return target != null
         ? target
         : switch (value) {
-          case Map map -> new LinkedHashMap(map);
-          case Set set -> new LinkedHashSet(set);
+          case Map map -> {
+            checkKeys(map.keySet());
+            yield new LinkedHashMap(map);
+          }
+          case Set set -> {
+            checkKeys(set);
+            yield new LinkedHashSet(set);
+          }
           default -> new ArrayList((Collection) value);
         };
+  }
+
+  /** The smallest immutable sets and maps have never hashed their keys, which may be URLs. */
+  private static void checkKeys(Set<?> keys) {
+    if (keys.size() <= 2) {
+      new Budget(0).payForHashing(keys);
+    }
   }
 
   /** Returns the collection inside a wrapper, or null for any other object. */

@@ -1,0 +1,86 @@
+package dev.trimaran.spring.graph;
+
+import java.util.Set;
+
+/** Turns the copied fields of an object into an object that is valid in this JVM, or rejects it. */
+final class Restorer {
+  private final Class<?> type;
+  private final Hooks hooks;
+  private final HashUse hashUse;
+  private final Singletons singletons;
+  private final boolean isCopiedContainer;
+
+  /** False for an ordinary class, whose copied fields are sufficient. */
+  private final boolean isNeeded;
+
+  Restorer(Class<?> type, boolean extendsJdkContainer) {
+    this.type = type;
+    hooks = Hooks.of(type);
+    hashUse = HashUse.of(type);
+    singletons = Singletons.of(type);
+    isCopiedContainer = Tables.isContainer(type) && !extendsJdkContainer;
+    isNeeded =
+        hooks.exist()
+            || hashUse.storesHashes
+            || !hashUse.lazy.isEmpty()
+            || singletons.needCheck()
+            || isCopiedContainer;
+  }
+
+  /** Returns the object to use in place of a copy whose fields have just been read. */
+  Object finish(Object copy, GraphReader in) {
+    if (!isNeeded) {
+      return copy;
+    }
+    if (!in.isInCycle()) {
+      return restore(copy, in, true);
+    }
+    ObjectForm.clear(hashUse.lazy, copy);
+    in.defer(Phase.RESTORE, () -> restore(copy, in, false));
+    return copy;
+  }
+
+  /** An object in a cycle is not replaceable, because other objects already refer to it. */
+  private Object restore(Object copy, GraphReader in, boolean isReplaceable) {
+    ObjectForm.clear(hashUse.lazy, copy);
+    singletons.check(copy);
+    Runnable checkLookups = isCopiedContainer ? Tables.admitCopied(copy, in.budget) : () -> {};
+    if (!hooks.rebuild()) {
+      checkHashes(copy, in); // This precedes readResolve, which may add the copy to a registry.
+    } else if (!Tables.isContainer(type)) {
+      in.budget.payForEquals(copy); // The class may write each shared part once for each path.
+    }
+    Object restored = hooks.exist() ? hooks.restore(copy, in.budget) : copy;
+    if (restored != copy) {
+      // An object of another class might fail the caller's cast.
+      if (isReplaceable && type.isInstance(restored)) {
+        return restored;
+      }
+      if (!isInterchangeable(copy, restored, in.budget)) {
+        throw UncacheableException.containing(
+            type, "which must be replaced when it is read, but is in a cycle or changes its class");
+      }
+    }
+    if (hooks.rebuild()) {
+      checkHashes(copy, in);
+    }
+    checkLookups.run();
+    return copy;
+  }
+
+  private void checkHashes(Object copy, GraphReader in) {
+    // Tables verifies the hash code of a set exactly.
+    if (hashUse.storesHashes && !(isCopiedContainer && copy instanceof Set)) {
+      in.storedHashes.check(copy);
+    }
+  }
+
+  private boolean isInterchangeable(Object copy, Object restored, Budget budget) {
+    if (Tables.isContainer(type)) {
+      return GraphCodec.difference(copy, restored) == null;
+    }
+    budget.payForEquals(copy);
+    boolean isInterned = hooks.restore(copy, budget) == restored;
+    return !isInterned && restored.equals(copy) && restored.hashCode() == copy.hashCode();
+  }
+}
