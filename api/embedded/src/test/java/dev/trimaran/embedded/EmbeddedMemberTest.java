@@ -42,6 +42,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
@@ -53,6 +55,20 @@ class EmbeddedMemberTest {
 
   private static MemberBuilder builder() {
     return EmbeddedMember.builder().client(client -> client.timeout(Await.TIMEOUT));
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void reportsAMissingDirectoryInsteadOfAFullDisk() throws IOException {
+    Path data = directory.resolve("data");
+    try (EmbeddedMember member =
+        builder().members("a=127.0.0.1:" + FreePorts.pickBase()).directory(data).start()) {
+      member.client().counter("visits").incrementAndGet();
+      Files.move(data, directory.resolve("moved"));
+      Await.until("the member has failed", () -> member.state() instanceof MemberState.Failed);
+      assertThat(((MemberState.Failed) member.state()).cause())
+          .hasMessageContaining(data.toString());
+    }
   }
 
   @Test

@@ -200,8 +200,15 @@ public final class FileDisk implements Disk, Closeable {
   }
 
   @Override
-  public long usableBytes() {
-    return root.toFile().getUsableSpace(); // faster than FileStore, which scans all mounts
+  public long usableBytes() throws IOException {
+    long bytes = root.toFile().getUsableSpace(); // faster than FileStore, which scans all mounts
+    if (bytes == 0 && Files.notExists(root)) {
+      throw new NoSuchFileException(
+          root.toString(),
+          null,
+          "the data directory was deleted or moved; move it back and restart, or replace this node");
+    }
+    return bytes;
   }
 
   /**

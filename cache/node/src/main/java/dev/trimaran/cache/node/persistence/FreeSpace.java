@@ -2,6 +2,7 @@ package dev.trimaran.cache.node.persistence;
 
 import dev.trimaran.base.port.Disk;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +38,11 @@ final class FreeSpace {
       } else if (before && !isLow && isLogging) {
         LOG.info("the disk has enough free space again");
       }
+    } catch (NoSuchFileException e) {
+      if (!isLow && isLogging) {
+        LOG.error("writes are rejected: {}", e.getMessage());
+      }
+      isLow = true;
     } catch (IOException e) {
       LOG.warn("cannot determine the free disk space", e);
     }

@@ -11,6 +11,7 @@ import dev.trimaran.raft.node.wal.RecoveredLog.OpenSegment;
 import dev.trimaran.raft.node.wal.RecoveredLog.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -240,9 +241,11 @@ final class Segments {
     drop(Long.MAX_VALUE);
   }
 
-  void checkSpace() {
+  void checkSpace() throws NoSuchFileException {
     try {
       lowOnSpace = disk.usableBytes() < config.lowWaterBytes();
+    } catch (NoSuchFileException e) {
+      throw e; // the directory is gone, so freeing space would not help
     } catch (IOException e) {
       lowOnSpace = true; // treat an error as a full disk
     }

@@ -11,6 +11,7 @@ import dev.trimaran.raft.node.model.StorageIdentity;
 import dev.trimaran.raft.node.model.SyncTimes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -202,7 +203,11 @@ public final class Wal {
   /** Rechecks the free disk space and updates {@code wal/end}. Called periodically. */
   public void checkSpace() {
     preallocated.retry();
-    segments.checkSpace();
+    try {
+      segments.checkSpace();
+    } catch (NoSuchFileException e) {
+      checkFailure(e);
+    }
     writeEndFile();
   }
 
