@@ -121,9 +121,7 @@ record HandlerMethod(String beanName, Class<?> type, Method method, EventHandler
             createsFactories
                 ? AutoProxyUtils.determineTargetClass(beans, name)
                 : beans.getType(name, false);
-        if (type != null
-            && !type.getName().startsWith("org.springframework.")
-            && AnnotationUtils.isCandidateClass(type, EventHandler.class)) {
+        if (type != null && AnnotationUtils.isCandidateClass(type, EventHandler.class)) {
           MethodIntrospector.selectMethods(type, lookup)
               .forEach((method, annotation) ->
                   found.add(new HandlerMethod(name, type, method, annotation)));

@@ -8,18 +8,21 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.scheduling.config.TaskManagementConfigUtils;
 
 /** Implements {@link OncePerCluster} in applications with {@code @EnableScheduling}. */
 @AutoConfiguration(afterName = "dev.trimaran.spring.cluster.ClusterAutoConfiguration")
 class JobAutoConfiguration {
   static final String JOBS = "trimaranRunningJobs";
-  static final String PROCESSOR =
-      TaskManagementConfigUtils.SCHEDULED_ANNOTATION_PROCESSOR_BEAN_NAME;
+  static final String METHODS = "trimaranJobMethods";
 
   @Bean
   static JobMethodCheck trimaranJobMethodCheck(ConfigurableListableBeanFactory beans) {
     return new JobMethodCheck(beans);
+  }
+
+  @Bean
+  IgnoredJobs trimaranIgnoredJobs() {
+    return new IgnoredJobs();
   }
 
   @Configuration(proxyBeanMethods = false)
@@ -31,7 +34,7 @@ class JobAutoConfiguration {
       return new RunningJobs(client);
     }
 
-    @Bean
+    @Bean(METHODS)
     static JobMethods trimaranJobMethods(ConfigurableListableBeanFactory beans) {
       return new JobMethods(beans);
     }

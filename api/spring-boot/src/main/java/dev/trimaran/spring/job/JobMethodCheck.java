@@ -1,10 +1,9 @@
 package dev.trimaran.spring.job;
 
 import java.lang.reflect.Method;
-import java.util.Map;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopInfrastructureBean;
@@ -12,11 +11,13 @@ import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.MethodIntrospector;
+import org.springframework.core.PriorityOrdered;
 import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.scheduling.annotation.Schedules;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
@@ -25,28 +26,63 @@ import org.springframework.util.ReflectionUtils;
  * Rejects a {@link OncePerCluster} method that would run on every instance, never, or outside its
  * lock. This class also runs without the client library.
  */
-final class JobMethodCheck implements BeanPostProcessor {
+final class JobMethodCheck implements BeanPostProcessor, PriorityOrdered {
+  private static final ClassValue<Set<Method>> ANNOTATED =
+      new ClassValue<>() {
+        @Override
+        protected Set<Method> computeValue(Class<?> type) {
+          ReflectionUtils.MethodFilter filter =
+              method -> AnnotatedElementUtils.hasAnnotation(method, OncePerCluster.class);
+          try {
+            return AnnotationUtils.isCandidateClass(type, OncePerCluster.class)
+                ? Set.copyOf(MethodIntrospector.selectMethods(type, filter))
+                : Set.of();
+          } catch (IllegalStateException | LinkageError e) {
+            // The methods refer to optional classes that are absent, so Spring cannot schedule
+            // them.
+            return Set.of();
+          }
+        }
+      };
+
   private final ConfigurableListableBeanFactory beans;
-  private final Map<Class<?>, Set<Method>> methods = new ConcurrentHashMap<>();
 
   JobMethodCheck(ConfigurableListableBeanFactory beans) {
     this.beans = beans;
   }
 
+  /** Spring registers this check before its scheduling, so every scheduled bean is checked. */
   @Override
-  public Object postProcessBeforeInitialization(Object bean, String name) {
+  public int getOrder() {
+    return LOWEST_PRECEDENCE;
+  }
+
+  /** The product of a factory bean gets only this callback. */
+  @Override
+  public Object postProcessAfterInitialization(Object bean, String name) {
+    Class<?> type = AopProxyUtils.ultimateTargetClass(bean);
     // Without @EnableScheduling, which tests often omit, no scheduled method runs.
-    if (beans.containsLocalBean(JobAutoConfiguration.PROCESSOR)
-        && !(bean instanceof AopInfrastructureBean)) {
-      Class<?> type = AopProxyUtils.ultimateTargetClass(bean);
-      for (Method method : methods.computeIfAbsent(type, JobMethodCheck::annotated)) {
-        String problem = problem(name, type, method);
-        if (problem != null) {
-          throw new IllegalStateException(describe(method, problem));
-        }
+    if (bean instanceof AopInfrastructureBean
+        || annotated(type).isEmpty()
+        || processors(beans).isEmpty()) {
+      return bean;
+    }
+    for (Method method : annotated(type)) {
+      String problem = problem(name, type, method);
+      if (problem != null) {
+        throw new IllegalStateException(describe(method, problem));
       }
     }
     return bean;
+  }
+
+  /**
+   * Finds the processors of {@code Scheduled} by type, because Spring 6 and 7 name the bean
+   * differently.
+   */
+  static List<String> processors(ConfigurableListableBeanFactory beans) {
+    return List.of(
+        beans.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, true, false));
   }
 
   static String describe(Method method, @Nullable String problem) {
@@ -57,13 +93,7 @@ final class JobMethodCheck implements BeanPostProcessor {
   }
 
   static Set<Method> annotated(Class<?> type) {
-    if (type.getName().startsWith("org.springframework.")
-        || !AnnotationUtils.isCandidateClass(type, OncePerCluster.class)) {
-      return Set.of();
-    }
-    ReflectionUtils.MethodFilter filter =
-        method -> AnnotatedElementUtils.hasAnnotation(method, OncePerCluster.class);
-    return MethodIntrospector.selectMethods(type, filter);
+    return ANNOTATED.get(type);
   }
 
   private @Nullable String problem(String name, Class<?> type, Method method) {

@@ -6,7 +6,6 @@ import dev.trimaran.client.failure.TrimaranException;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,7 +36,7 @@ import org.springframework.util.ReflectionUtils;
  */
 final class JobMethods implements MergedBeanDefinitionPostProcessor, Ordered {
   private final ConfigurableListableBeanFactory beans;
-  private final Map<Class<?>, Set<Method>> jobs = new ConcurrentHashMap<>();
+  private final Set<String> scheduledBeans = ConcurrentHashMap.newKeySet();
 
   JobMethods(ConfigurableListableBeanFactory beans) {
     this.beans = beans;
@@ -57,17 +56,22 @@ final class JobMethods implements MergedBeanDefinitionPostProcessor, Ordered {
   public Object postProcessAfterInitialization(Object bean, String name) {
     Class<?> type = AopProxyUtils.ultimateTargetClass(bean);
     if (bean instanceof AopInfrastructureBean
-        || !beans.containsLocalBean(JobAutoConfiguration.PROCESSOR)
-        || jobs.computeIfAbsent(type, JobMethodCheck::annotated).isEmpty()) {
+        || JobMethodCheck.annotated(type).isEmpty()
+        || JobMethodCheck.processors(beans).isEmpty()) {
       return bean;
     }
-    Object processor = beans.getBean(JobAutoConfiguration.PROCESSOR);
+    Object processor = beans.getBean(JobMethodCheck.processors(beans).getFirst());
     skippedClasses(processor).add(type);
     ReflectionUtils.MethodFilter isScheduled = method -> !schedules(method).isEmpty();
     for (Method method : MethodIntrospector.selectMethods(type, isScheduled)) {
       schedules(method).forEach(schedule -> schedule(processor, schedule, method, bean));
     }
+    scheduledBeans.add(name);
     return bean;
+  }
+
+  boolean hasScheduled(String beanName) {
+    return scheduledBeans.contains(beanName);
   }
 
   private static Set<Scheduled> schedules(Method method) {

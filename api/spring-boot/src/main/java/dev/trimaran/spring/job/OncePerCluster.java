@@ -20,8 +20,8 @@ import java.lang.annotation.Target;
  *
  * <p>A {@code @Transactional} method commits before the lock is released. At shutdown, running jobs
  * have {@code spring.lifecycle.timeout-per-shutdown-phase} to finish. The client closes after the
- * beans that use it, which interrupts the remaining jobs and releases all locks. An embedded member
- * stops last.
+ * application's beans, which interrupts the remaining jobs and releases all locks. An embedded
+ * member stops last.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
