@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -68,7 +69,10 @@ final class ClusterCaches implements CacheManager, SmartInitializingSingleton, D
 
   @Override
   public void destroy() {
-    caches.values().forEach(opened -> opened.cache().stale.close());
+    // Concurrently, so that the timeouts of an outage do not add up.
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      caches.values().forEach(opened -> threads.execute(opened.cache().stale::close));
+    }
   }
 
   private Opened open(String name) {

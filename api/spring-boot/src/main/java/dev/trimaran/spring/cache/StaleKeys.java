@@ -144,9 +144,13 @@ final class StaleKeys {
     }
   }
 
-  /** Stops the background thread. The marks exist only in this process. */
+  /**
+   * Stops the background thread and makes a last attempt, because the marks exist only in this
+   * process.
+   */
   void close() {
     isClosed = true;
+    remove();
     if (!isEmpty()) {
       LOG.warn(
           "The cache '{}' may keep values whose eviction has failed; clear it when it is available",

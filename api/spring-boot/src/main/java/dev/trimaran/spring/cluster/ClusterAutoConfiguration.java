@@ -90,7 +90,9 @@ class ClusterAutoConfiguration {
   @Conditional(Remote.class)
   @EnableConfigurationProperties(ClusterProperties.class)
   static class WithClient {
+    /** The client is never lazy, because Spring cannot create a bean for a lookup at shutdown. */
     @Bean
+    @Lazy(false)
     @ConditionalOnMissingBean
     Trimaran trimaran(
         ClusterProperties properties,
@@ -115,6 +117,7 @@ class ClusterAutoConfiguration {
 
     /** The member closes its client. */
     @Bean(destroyMethod = "")
+    @Lazy(false)
     @ConditionalOnMissingBean
     Trimaran trimaran(EmbeddedMember member) {
       return member.client();

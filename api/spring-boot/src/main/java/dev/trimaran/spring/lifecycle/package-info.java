@@ -1,4 +1,4 @@
-/** Support for the starter's background work. This package is not public API. */
+/** Support for the starter's background work and shutdown. This package is not public API. */
 @NullMarked
 package dev.trimaran.spring.lifecycle;
 
