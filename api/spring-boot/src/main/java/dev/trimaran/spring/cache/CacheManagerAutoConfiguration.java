@@ -6,9 +6,9 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.NoneNestedConditions;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -19,6 +19,7 @@ import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.unit.DataSize;
 
@@ -27,14 +28,19 @@ import org.springframework.util.unit.DataSize;
  * default. Set {@code spring.cache.type} to use a different cache manager.
  */
 @AutoConfiguration(
-    beforeName = {
-      "org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration",
-      "org.springframework.boot.autoconfigure.cache.CacheAutoConfiguration"
+    beforeName = {ReplacedProvider.BOOT_3_METRICS, ReplacedProvider.BOOT_4_METRICS},
+    afterName = {
+      ReplacedProvider.BOOT_3 + "CacheAutoConfiguration",
+      ReplacedProvider.BOOT_4 + "CacheAutoConfiguration"
     })
+@AutoConfigureOrder(ReplacedProvider.ORDER)
 @ConditionalOnClass({Cache.class, CacheManager.class})
 @ConditionalOnBean(CacheAspectSupport.class)
-@ConditionalOnMissingBean(value = CacheManager.class, name = "cacheResolver")
-@Conditional(CacheManagerAutoConfiguration.NoOtherType.class)
+@Conditional({
+  CacheManagerAutoConfiguration.NoOtherType.class,
+  ReplacedProvider.NoCustomManager.class
+})
+@Import(ReplacedProvider.Replacement.class)
 @EnableConfigurationProperties(CacheProperties.class)
 class CacheManagerAutoConfiguration {
 

@@ -17,7 +17,7 @@ import org.springframework.context.annotation.Configuration;
  * Publishes cache metrics if Micrometer is on the class path. There are metrics for each embedded
  * Trimaran cache as a whole, and for each named Spring cache.
  */
-@AutoConfiguration(after = CacheManagerAutoConfiguration.class)
+@AutoConfiguration
 @ConditionalOnClass(MeterRegistry.class)
 class CacheMetricsAutoConfiguration {
 

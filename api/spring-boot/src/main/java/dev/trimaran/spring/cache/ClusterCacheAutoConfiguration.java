@@ -4,31 +4,33 @@ import dev.trimaran.client.Trimaran;
 import dev.trimaran.spring.selection.ClusterCondition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /** Stores Spring's caches in the cluster, instead of in the embedded cache of this process. */
 @AutoConfiguration(
     before = CacheManagerAutoConfiguration.class,
-    beforeName = {
-      "org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration",
-      "org.springframework.boot.autoconfigure.cache.CacheAutoConfiguration"
+    beforeName = {ReplacedProvider.BOOT_3_METRICS, ReplacedProvider.BOOT_4_METRICS},
+    afterName = {
+      ReplacedProvider.BOOT_3 + "CacheAutoConfiguration",
+      ReplacedProvider.BOOT_4 + "CacheAutoConfiguration"
     })
+@AutoConfigureOrder(ReplacedProvider.ORDER)
 @ConditionalOnClass(Trimaran.class)
 @ConditionalOnBean(CacheAspectSupport.class)
-@ConditionalOnMissingBean(value = CacheManager.class, name = "cacheResolver")
-@Conditional(ClusterCacheAutoConfiguration.Selected.class)
+@Conditional({ClusterCacheAutoConfiguration.Selected.class, ReplacedProvider.NoCustomManager.class})
+@Import(ReplacedProvider.Replacement.class)
 @EnableConfigurationProperties(CacheProperties.class)
 class ClusterCacheAutoConfiguration {
 

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.CaffeineSpec;
+import dev.trimaran.spring.lifecycle.BeanNames;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,7 +19,6 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.core.env.Environment;
-import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
 /**
@@ -33,10 +33,16 @@ final class InheritedExpiry {
   private static final List<String> UNUSED_BEANS =
       List.of(
           CAFFEINE + "CacheLoader",
-          "org.springframework.boot.cache.autoconfigure.CacheManagerCustomizer",
-          "org.springframework.boot.autoconfigure.cache.CacheManagerCustomizer",
-          "org.springframework.boot.cache.autoconfigure.RedisCacheManagerBuilderCustomizer",
-          "org.springframework.boot.autoconfigure.cache.RedisCacheManagerBuilderCustomizer");
+          "javax.cache.configuration.Configuration",
+          "org.infinispan.configuration.cache.ConfigurationBuilder",
+          "org.springframework.cache.Cache");
+  private static final List<String> UNUSED_CUSTOMIZERS =
+      List.of(
+          "CacheManagerCustomizer",
+          "Cache2kBuilderCustomizer",
+          "CouchbaseCacheManagerBuilderCustomizer",
+          "JCacheManagerCustomizer",
+          "RedisCacheManagerBuilderCustomizer");
 
   private final ConfigurableListableBeanFactory beans;
   private final List<Duration> ttls = new ArrayList<>();
@@ -54,10 +60,17 @@ final class InheritedExpiry {
     var found = new InheritedExpiry(beans);
     found.readProperties(Binder.get(environment));
     found.readBeans();
+    if (own == null) {
+      ReplacedProvider.find(beans)
+          .filter(ReplacedProvider::hidesExpiry)
+          .ifPresent(
+              provider -> found.unused.add("any expiry of the cache provider " + provider.type()));
+    }
     if (!found.unused.isEmpty()) {
       LOG.warn(
           "Trimaran's cache does not apply these settings: {}."
-              + " Remove them, or use the trimaran.cache properties",
+              + " Use the trimaran.cache properties, such as trimaran.cache.time-to-live,"
+              + " or set spring.cache.type to keep the other cache provider",
           String.join("; ", found.unused));
     }
     if (own != null || found.ttls.isEmpty()) {
@@ -123,15 +136,17 @@ final class InheritedExpiry {
           }
           unused.add("the bean " + name + ", except for a fixed TTL");
         });
-    UNUSED_BEANS.stream().flatMap(this::beanNames).forEach(name -> unused.add("the bean " + name));
+    Stream<String> customizers =
+        UNUSED_CUSTOMIZERS.stream()
+            .flatMap(
+                type -> Stream.of(ReplacedProvider.BOOT_3 + type, ReplacedProvider.BOOT_4 + type));
+    Stream.concat(UNUSED_BEANS.stream(), customizers)
+        .flatMap(this::beanNames)
+        .forEach(name -> unused.add("the bean " + name));
   }
 
   private Stream<String> beanNames(String type) {
-    ClassLoader loader = beans.getBeanClassLoader();
-    return ClassUtils.isPresent(type, loader)
-        ? Stream.of(
-            beans.getBeanNamesForType(ClassUtils.resolveClassName(type, loader), true, false))
-        : Stream.empty();
+    return BeanNames.ofType(beans, type);
   }
 
   /** A separate class, so that Caffeine is loaded only when the application has it. */
