@@ -2,8 +2,11 @@ package dev.trimaran.spring.cache;
 
 import dev.trimaran.base.codec.Utf8;
 import dev.trimaran.spring.graph.KeyFields;
-import dev.trimaran.spring.graph.UncacheableException;
+import java.util.AbstractMap.SimpleEntry;
+import java.util.Collection;
 import java.util.Currency;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -19,29 +22,29 @@ final class ClusterKeys {
 
   /** An ordinary string is its own key, so that programs without Spring can find the entry. */
   static String of(Object key) {
-    try {
-      return key instanceof String text && !text.startsWith("@") && Utf8.isWellFormed(text)
-          ? text
-          : "@" + TEXT.of(key);
-    } catch (UncacheableException e) {
-      throw e.inside("a part of the key");
-    } catch (RuntimeException | StackOverflowError e) {
-      throw new UncacheableException("the key cannot be read: " + e, e);
-    }
+    return key instanceof String text
+            && !text.startsWith("@")
+            && KeyText.fits(text)
+            && Utf8.isWellFormed(text)
+        ? text
+        : "@" + TEXT.ofKey(key);
   }
 
   private static String otherType(Object part) {
     return switch (part) {
-      case Set<?> set -> "Set" + sorted(set);
-      case Map<?, ?> map -> "Map" + sorted(map.entrySet());
-      case Map.Entry<?, ?> entry -> "Entry" + TEXT.of(entry.getKey()) + TEXT.of(entry.getValue());
+      case Record row -> TEXT.ofRecord(row, KeyFields.components(row));
+      case Set<?> set when KeyText.isStandard(set, () -> new HashSet<>(set)) -> "Set" + sorted(set);
+      case Map<?, ?> map when KeyText.isStandard(map, () -> new HashMap<>(map)) ->
+          "Map" + sorted(map.entrySet().stream().map(SimpleEntry::new).toList());
+      case Map.Entry<?, ?> entry when KeyText.isStandard(entry, () -> new SimpleEntry<>(entry)) ->
+          "Entry" + TEXT.of(entry.getKey()) + TEXT.of(entry.getValue());
       case Optional<?> optional -> "Optional" + TEXT.of(optional.orElse(null));
       case Currency currency -> "Currency" + TEXT.of(currency.getCurrencyCode());
       default -> "Object" + TEXT.of(KeyFields.of(part));
     };
   }
 
-  private static String sorted(Set<?> set) {
+  private static String sorted(Collection<?> set) {
     return set.stream()
         .map(TEXT::of)
         .sorted()

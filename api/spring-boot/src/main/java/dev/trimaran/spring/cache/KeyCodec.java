@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.trimaran.base.value.Codec;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes the keys of the embedded cache as {@link KeyText}. An object that has no such text is
@@ -20,12 +22,25 @@ final class KeyCodec implements Codec<Object> {
    */
   static final int MAX_NUMBERED_KEYS = 10_000;
 
-  private final Map<Object, Long> keyNumbers =
+  /** Keeps the first hash code, because the map could never remove a key that has since changed. */
+  private record Held(Object key, int hash) {
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Held held && hash == held.hash && Objects.equals(key, held.key);
+    }
+
+    @Override
+    public int hashCode() {
+      return hash;
+    }
+  }
+
+  private final Map<Held, Long> keyNumbers =
       new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1;
 
         @Override
-        protected boolean removeEldestEntry(Map.Entry<Object, Long> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<Held, Long> eldest) {
           return size() > MAX_NUMBERED_KEYS;
         }
       };
@@ -35,7 +50,7 @@ final class KeyCodec implements Codec<Object> {
 
   @Override
   public byte[] encode(Object key) {
-    return text.of(key).getBytes(UTF_8);
+    return text.ofKey(key).getBytes(UTF_8);
   }
 
   /**
@@ -48,6 +63,6 @@ final class KeyCodec implements Codec<Object> {
   }
 
   private synchronized long number(Object key) {
-    return keyNumbers.computeIfAbsent(key, unused -> ++lastNumber);
+    return keyNumbers.computeIfAbsent(new Held(key, key.hashCode()), unused -> ++lastNumber);
   }
 }

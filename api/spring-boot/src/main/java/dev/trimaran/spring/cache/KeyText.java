@@ -1,10 +1,15 @@
 package dev.trimaran.spring.cache;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.trimaran.base.codec.Utf8;
 import dev.trimaran.base.reflect.ClassFields;
+import dev.trimaran.spring.graph.KeyFields;
+import dev.trimaran.spring.graph.UncacheableException;
 import java.lang.reflect.Field;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -12,9 +17,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.interceptor.SimpleKey;
-import org.springframework.util.ObjectUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -65,6 +70,38 @@ final class KeyText {
     this.otherTypes = otherTypes;
   }
 
+  /** Returns the text of a whole key, or throws an {@link UncacheableException}. */
+  String ofKey(Object key) {
+    try {
+      return checkSize(of(key));
+    } catch (UncacheableException e) {
+      throw e.inside("a part of the key");
+    } catch (RuntimeException | StackOverflowError | LinkageError e) {
+      throw new UncacheableException("the key cannot be read: " + e, e);
+    }
+  }
+
+  /** Returns whether a key's text is short enough. UTF-8 needs at most three bytes for a char. */
+  static boolean fits(String text) {
+    return text.length() <= KeyFields.MAX_BYTES / 3
+        || (text.length() <= KeyFields.MAX_BYTES
+            && text.getBytes(UTF_8).length <= KeyFields.MAX_BYTES);
+  }
+
+  private static String checkSize(String text) {
+    if (!fits(text)) {
+      throw KeyFields.tooLarge();
+    }
+    return text;
+  }
+
+  /** Encodes a record as if it had these components. */
+  String ofRecord(Record row, @Nullable Object[] components) {
+    StringBuilder text = new StringBuilder();
+    appendAll(text, row.getClass().getName(), components);
+    return text.toString();
+  }
+
   String of(@Nullable Object key) {
     StringBuilder text = new StringBuilder();
     append(text, key);
@@ -74,11 +111,15 @@ final class KeyText {
   private void append(StringBuilder text, @Nullable Object part) {
     switch (part) {
       case null -> text.append('-');
-      case SimpleKey key -> appendAll(text, "", ReflectionUtils.getField(ARGUMENTS, key));
+      case SimpleKey key
+          when key.getClass() == SimpleKey.class || key.equals(new SimpleKey(arguments(key))) ->
+          appendAll(text, "", arguments(key));
       case Enum<?> constant ->
           appendText(text, constant.getDeclaringClass().getName(), constant.name());
-      case Record row -> appendAll(text, row.getClass().getName(), components(row));
-      case List<?> list -> appendAll(text, "List", list.toArray());
+      case Record row when PlainRecords.contains(row) ->
+          appendAll(text, row.getClass().getName(), components(row));
+      case List<?> list when isStandard(list, () -> new ArrayList<>(list)) ->
+          appendAll(text, "List", list.toArray());
       case Object array when array.getClass().isArray() -> appendAll(text, "Array", array);
       case Object value when isSimpleType(value.getClass()) ->
           appendText(text, value.getClass().getSimpleName(), value.toString());
@@ -86,12 +127,21 @@ final class KeyText {
     }
   }
 
+  private static Object[] arguments(SimpleKey key) {
+    return (Object[]) Objects.requireNonNull(ReflectionUtils.getField(ARGUMENTS, key));
+  }
+
+  /** Returns whether a container is compared by its elements alone, like the JDK's copy of it. */
+  static boolean isStandard(Object container, Supplier<Object> copy) {
+    return ClassFields.isJdk(container.getClass()) || container.equals(copy.get());
+  }
+
   private static boolean isSimpleType(Class<?> type) {
     return SIMPLE_TYPES.contains(type) || type.getPackageName().equals("java.time");
   }
 
   private static void appendText(StringBuilder text, String type, String value) {
-    if (Utf8.isWellFormed(value)) {
+    if (Utf8.isWellFormed(checkSize(value))) {
       text.append(type).append(value.length()).append(':').append(value);
     } else {
       // UTF-8 cannot represent an unpaired surrogate.
@@ -99,11 +149,14 @@ final class KeyText {
     }
   }
 
-  private void appendAll(StringBuilder text, String type, @Nullable Object array) {
-    Object[] parts = ObjectUtils.toObjectArray(array);
+  private void appendAll(StringBuilder text, String type, Object array) {
+    Object[] parts = KeyFields.elementsOf(array);
     text.append(type).append('(').append(parts.length).append(' ');
     for (Object part : parts) {
       append(text, part);
+      if (text.length() > KeyFields.MAX_BYTES) {
+        throw KeyFields.tooLarge();
+      }
     }
   }
 
