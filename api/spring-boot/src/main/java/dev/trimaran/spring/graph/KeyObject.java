@@ -1,7 +1,6 @@
 package dev.trimaran.spring.graph;
 
 import dev.trimaran.base.reflect.ClassFields;
-import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
@@ -12,7 +11,6 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.springframework.util.ReflectionUtils;
 
 /**
  * An object in a key, reduced by experiment: each field is cleared or normalized, and stays that
@@ -132,8 +130,7 @@ final class KeyObject {
   }
 
   private @Nullable Object cleared(int index) {
-    Class<?> declared = fields.get(index).getType();
-    return declared.isPrimitive() ? Array.get(Array.newInstance(declared, 1), 0) : null;
+    return ObjectForm.emptyValue(fields.get(index));
   }
 
   boolean isCleared(int index) {
@@ -165,7 +162,7 @@ final class KeyObject {
       }
       Object copy = form.create();
       for (int i = 0; i < content.length; i++) {
-        ReflectionUtils.setField(fields.get(i), copy, content[i]);
+        ObjectForm.set(fields.get(i), copy, content[i]);
       }
       return copy;
     } catch (UncacheableException e) {
