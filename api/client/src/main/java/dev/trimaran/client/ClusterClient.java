@@ -1,5 +1,6 @@
 package dev.trimaran.client;
 
+import dev.trimaran.base.reflect.TypeCaches;
 import dev.trimaran.client.api.CacheOptions;
 import dev.trimaran.client.api.Codec;
 import dev.trimaran.client.api.Counter;
@@ -125,5 +126,6 @@ final class ClusterClient implements Trimaran {
     caches.close();
     events.shutDown();
     locator.close();
+    TypeCaches.clear();
   }
 }

@@ -1,5 +1,6 @@
 package dev.trimaran.client.codec;
 
+import dev.trimaran.base.reflect.TypeCaches;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -28,28 +29,33 @@ final class StoredJson {
           .maxNumberLength(Integer.MAX_VALUE)
           .build();
 
-  static final JsonMapper MAPPER =
-      JsonMapper.builder(JsonFactory.builder().streamReadConstraints(LIMITS).build())
-          .typeFactory(new DeclaredTypes())
-          .annotationIntrospector(new SealedTypes())
-          // Keeps the order of a sorted or linked set.
-          .addModule(
-              new SimpleModule("ordered-sets")
-                  .addAbstractTypeMapping(Set.class, LinkedHashSet.class))
-          // During a rolling upgrade, instances read values that have more or fewer fields.
-          .disable(
-              DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
-              DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-          .disable(
-              DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE,
-              DateTimeFeature.NORMALIZE_DESERIALIZED_ZONE_ID)
-          .enable(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID)
-          .enable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
-          // Jackson would otherwise write a final collection, but read it back empty.
-          .enable(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS)
-          .build();
+  static final JsonMapper MAPPER = builder().build();
+
+  static {
+    TypeCaches.register(MAPPER::clearCaches);
+  }
 
   private StoredJson() {}
+
+  static JsonMapper.Builder builder() {
+    return JsonMapper.builder(JsonFactory.builder().streamReadConstraints(LIMITS).build())
+        .typeFactory(new DeclaredTypes())
+        .annotationIntrospector(new SealedTypes())
+        // Keeps the order of a sorted or linked set.
+        .addModule(
+            new SimpleModule("ordered-sets").addAbstractTypeMapping(Set.class, LinkedHashSet.class))
+        // During a rolling upgrade, instances read values that have more or fewer fields.
+        .disable(
+            DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
+            DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+        .disable(
+            DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE,
+            DateTimeFeature.NORMALIZE_DESERIALIZED_ZONE_ID)
+        .enable(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID)
+        .enable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
+        // Jackson would otherwise write a final collection, but read it back empty.
+        .enable(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS);
+  }
 
   /**
    * Splits an object by property name, or an array by index. Each part keeps its exact text,

@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit.memory;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.base.reflect.TypeCaches;
 import dev.trimaran.events.toolkit.limits.RequestLimits;
 import dev.trimaran.events.toolkit.limits.StreamMetadata;
 import dev.trimaran.events.toolkit.limits.SubjectMetadata;
@@ -335,5 +336,7 @@ public final class MemoryEventLog implements EventLog {
   }
 
   @Override
-  public void close() {}
+  public void close() {
+    TypeCaches.clear();
+  }
 }

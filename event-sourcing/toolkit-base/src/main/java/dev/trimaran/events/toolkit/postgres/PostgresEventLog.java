@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit.postgres;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.base.reflect.TypeCaches;
 import dev.trimaran.events.toolkit.limits.ErasureTag;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.AppendResult;
@@ -258,6 +259,7 @@ public final class PostgresEventLog implements EventLog {
   public void close() {
     connections.close();
     wakeups.close();
+    TypeCaches.clear();
   }
 
   /** The settings of a log. Each duration must be between one millisecond and one day. */

@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit.serialization;
 
 import dev.trimaran.base.reflect.JacksonVersion;
+import dev.trimaran.base.reflect.TypeCaches;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.json.JsonFactory;
@@ -51,6 +52,10 @@ public final class PlainJson {
    * merely written in a different notation.
    */
   public static final int VERSION = 2;
+
+  static {
+    TypeCaches.register(MAPPER::clearCaches);
+  }
 
   private PlainJson() {}
 

@@ -2,6 +2,7 @@ package dev.trimaran.events.toolkit.remote;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.reflect.ProtobufVersion;
+import dev.trimaran.base.reflect.TypeCaches;
 import dev.trimaran.events.client.log.AppendEventsRequest;
 import dev.trimaran.events.client.log.AppendEventsResponse;
 import dev.trimaran.events.client.log.AwaitEventsRequest;
@@ -309,5 +310,6 @@ public final class RemoteEventLog implements EventLog {
   @Override
   public void close() {
     nodes.close();
+    TypeCaches.clear();
   }
 }

@@ -1,0 +1,24 @@
+package dev.trimaran.base.reflect;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * The static caches that refer to an application's classes, such as those of Jackson's mappers.
+ * Closing a client or an event log clears them, so that a reloaded application's old class loader
+ * can be collected. A cache registers itself, so closing loads no library that was not in use.
+ */
+public final class TypeCaches {
+  private static final List<Runnable> CLEARERS = new CopyOnWriteArrayList<>();
+
+  private TypeCaches() {}
+
+  /** Adds an action that must be safe to run while other threads use the cache. */
+  public static void register(Runnable clearer) {
+    CLEARERS.add(clearer);
+  }
+
+  public static void clear() {
+    CLEARERS.forEach(Runnable::run);
+  }
+}
