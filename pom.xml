@@ -217,6 +217,12 @@
         <artifactId>jackson-databind</artifactId>
         <version>3.1.8</version>
       </dependency>
+      <!-- Tests of Kotlin classes in maps -->
+      <dependency>
+        <groupId>tools.jackson.module</groupId>
+        <artifactId>jackson-module-kotlin</artifactId>
+        <version>3.1.8</version>
+      </dependency>
       <!-- Configuration files -->
       <dependency>
         <groupId>tools.jackson.dataformat</groupId>

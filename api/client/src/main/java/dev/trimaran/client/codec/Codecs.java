@@ -10,7 +10,7 @@ public final class Codecs {
   /** Encodes without checks, so that any entry of release 0.4.0 can be read and removed. */
   public static <T> byte[] forLookup(Codec<T> codec, T value) {
     return codec instanceof Encoding.Source source
-        ? source.encoding().encodeUnchecked(value)
+        ? source.encoding().encodeUnchecked(value, Encoding::write)
         : codec.encode(value);
   }
 

@@ -2,8 +2,11 @@ package dev.trimaran.client.codec;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.trimaran.base.reflect.Comparison;
+import dev.trimaran.base.reflect.Difference;
 import dev.trimaran.client.failure.TrimaranException;
 import java.lang.reflect.Type;
+import java.util.function.BiFunction;
 
 /** The default encoding of one declared type. Jackson is loaded only for a type that needs it. */
 public abstract class Encoding {
@@ -28,10 +31,30 @@ public abstract class Encoding {
 
   abstract byte[] write(Object value);
 
+  /** Like {@link #write}, for a value to store. Unlike a key, it can have a choice of formats. */
+  byte[] writeValue(Object value) {
+    return write(value);
+  }
+
   abstract Object read(byte[] bytes);
 
   /** Rejects a value that would not be read back equal from its bytes. */
   void checkValue(Object value, byte[] bytes) {}
+
+  final void checkCopy(Object value, byte[] bytes, Comparison.Rules rules) {
+    Difference difference;
+    try {
+      difference = Comparison.between(value, read(bytes), rules);
+    } catch (RuntimeException e) {
+      throw cannotEncode(e);
+    }
+    if (difference != null) {
+      throw cannotEncode(
+          difference.toString(),
+          "declare its exact class or a sealed interface, make the field visible to Jackson,"
+              + " mark it transient if it need not be stored, or use your own Codec");
+    }
+  }
 
   /** Rejects a key whose bytes could also be those of another key. */
   void checkKey(Object key, byte[] bytes) {}
@@ -46,15 +69,15 @@ public abstract class Encoding {
 
   /** Encodes a value that is about to be stored. */
   public final byte[] encode(Object value) {
-    byte[] bytes = encodeUnchecked(value);
+    byte[] bytes = encodeUnchecked(value, Encoding::writeValue);
     checkValue(value, bytes);
     return bytes;
   }
 
-  final byte[] encodeUnchecked(Object value) {
+  final byte[] encodeUnchecked(Object value, BiFunction<Encoding, Object, byte[]> writer) {
     requireNonNull(value, "keys and values must not be null");
     try {
-      return write(value);
+      return writer.apply(this, value);
     } catch (RuntimeException e) {
       throw cannotEncode(e);
     }

@@ -4,8 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.codec.Decoder;
-import dev.trimaran.base.reflect.Comparison;
-import dev.trimaran.base.reflect.Difference;
 import dev.trimaran.base.reflect.JacksonVersion;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
@@ -14,6 +12,7 @@ import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.cfg.PackageVersion;
 import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
+import tools.jackson.databind.json.JsonMapper;
 
 /** JSON of a declared type. */
 final class JsonEncoding extends Encoding {
@@ -27,18 +26,20 @@ final class JsonEncoding extends Encoding {
    */
   private volatile boolean isTrusted;
 
-  private JsonEncoding(Type type) {
+  JsonEncoding(Type type, JsonMapper mapper) {
     super(type);
-    JavaType declared = StoredJson.MAPPER.constructType(type);
-    writer = StoredJson.MAPPER.writerFor(declared);
-    reader = StoredJson.MAPPER.readerFor(declared);
+    JavaType declared = mapper.constructType(type);
+    writer = mapper.writerFor(declared);
+    reader = mapper.readerFor(declared);
     isClosed = ClosedTypes.contains(type);
   }
 
   static Encoding create(Type type) {
     JacksonVersion.check(
         JacksonAnnotationIntrospector.class, PackageVersion.VERSION.getMinorVersion());
-    return new JsonEncoding(type);
+    var plain = new JsonEncoding(type, StoredJson.MAPPER);
+    JsonMapper kotlin = KotlinJson.mapperFor(type);
+    return kotlin == null ? plain : KotlinEncoding.create(plain, kotlin);
   }
 
   @Override
@@ -58,6 +59,10 @@ final class JsonEncoding extends Encoding {
 
   @Override
   Object read(byte[] bytes) {
+    return reader.readValue(json(bytes));
+  }
+
+  static byte[] json(byte[] bytes) {
     if (bytes.length > 2 && bytes[0] == (byte) 0xFF && bytes[1] == (byte) 0xC0) {
       throw new IllegalArgumentException(
           "Spring's cache stored this entry without a copy in JSON; see trimaran.cache.json-copy");
@@ -65,12 +70,12 @@ final class JsonEncoding extends Encoding {
     // An entry of Spring's cache has its JSON after two bytes that are never UTF-8.
     if (bytes.length > 2 && bytes[0] == (byte) 0xFF && bytes[1] == (byte) 0xC1) {
       try {
-        return reader.readValue(new Decoder(ByteBuffer.wrap(bytes, 2, bytes.length - 2)).bytes32());
+        return new Decoder(ByteBuffer.wrap(bytes, 2, bytes.length - 2)).bytes32();
       } catch (DecodeException e) {
         throw new IllegalArgumentException("the entry is truncated", e);
       }
     }
-    return reader.readValue(bytes);
+    return bytes;
   }
 
   @Override
@@ -78,18 +83,7 @@ final class JsonEncoding extends Encoding {
     if (isTrusted) {
       return;
     }
-    Difference difference;
-    try {
-      difference = Comparison.between(value, read(bytes), JacksonChoices.RULES);
-    } catch (RuntimeException e) {
-      throw cannotEncode(e);
-    }
-    if (difference != null) {
-      throw cannotEncode(
-          difference.toString(),
-          "declare its exact class or a sealed interface, make the field visible to Jackson,"
-              + " mark it transient if it need not be stored, or use your own Codec");
-    }
+    checkCopy(value, bytes, JacksonChoices.RULES);
     isTrusted = isClosed;
   }
 

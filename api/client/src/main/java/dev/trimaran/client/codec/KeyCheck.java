@@ -65,7 +65,7 @@ final class KeyCheck {
     Map<String, String> renamed = new LinkedHashMap<>(parts);
     fields.forEach(field -> renamed.remove(field.getName()));
     for (Field field : fields) {
-      if (BY_EQUALS.ignores(value, field)) {
+      if (BY_EQUALS.ignores(value, field) || KotlinClasses.isLazyInDataClass(field)) {
         continue;
       }
       Object content = ClassFields.get(field, value);

@@ -20,7 +20,7 @@ import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
  * Adds the property {@code @type} to a value whose declared type is sealed and abstract. A type
  * that Jackson can already read through the application's annotations keeps its JSON.
  */
-final class SealedTypes extends JacksonAnnotationIntrospector {
+class SealedTypes extends JacksonAnnotationIntrospector {
   private static final long serialVersionUID = 1;
 
   static final String TYPE_PROPERTY = "@type";

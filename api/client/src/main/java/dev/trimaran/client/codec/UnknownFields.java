@@ -34,7 +34,7 @@ final class UnknownFields {
   }
 
   static byte[] keep(Encoding encoding, byte[] stored, byte[] next) {
-    byte[] known = encoding.encodeUnchecked(encoding.decode(stored));
+    byte[] known = encoding.encodeUnchecked(encoding.decode(stored), Encoding::writeValue);
     return Arrays.equals(known, stored)
         ? next
         : new UnknownFields(encoding).merge(text(stored), text(known), text(next)).getBytes(UTF_8);
