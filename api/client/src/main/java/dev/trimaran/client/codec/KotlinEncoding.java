@@ -117,13 +117,13 @@ final class KotlinEncoding extends Encoding {
     }
   }
 
-  /** Kotlin's reflection throws an {@link Error} for a class that it does not support. */
+  /** The module throws errors and undeclared exceptions for classes that it cannot inspect. */
   private static <T> T withModule(Supplier<T> step) {
     try {
       return step.get();
-    } catch (VirtualMachineError e) {
+    } catch (RuntimeException | VirtualMachineError e) {
       throw e;
-    } catch (Error e) {
+    } catch (Exception | Error e) {
       throw new IllegalArgumentException(e);
     }
   }

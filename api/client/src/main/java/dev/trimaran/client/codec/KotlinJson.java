@@ -68,7 +68,7 @@ final class KotlinJson {
       return created;
     } catch (VirtualMachineError e) {
       throw e;
-    } catch (ReflectiveOperationException | RuntimeException | Error e) {
+    } catch (Exception | Error e) {
       module = null;
       LoggerFactory.getLogger(KotlinJson.class)
           .warn(
