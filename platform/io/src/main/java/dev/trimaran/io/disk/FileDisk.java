@@ -199,16 +199,26 @@ public final class FileDisk implements Disk, Closeable {
     submitNameOperation(queue, () -> names.sync(path), completion);
   }
 
+  /**
+   * Fails with a {@link NoSuchFileException}, as {@link Disk} declares, if the directory is gone.
+   */
   @Override
-  public long usableBytes() throws IOException {
+  public long usableBytes() {
     long bytes = root.toFile().getUsableSpace(); // faster than FileStore, which scans all mounts
     if (bytes == 0 && Files.notExists(root)) {
-      throw new NoSuchFileException(
-          root.toString(),
-          null,
-          "the data directory was deleted or moved; move it back and restart, or replace this node");
+      FileDisk.<RuntimeException>throwUndeclared(
+          new NoSuchFileException(
+              root.toString(),
+              null,
+              "the data directory was deleted or moved; move it back and restart, or replace this node"));
     }
     return bytes;
+  }
+
+  /** Adding a throws clause to a released method would break the compilation of its callers. */
+  @SuppressWarnings("unchecked")
+  private static <X extends Exception> void throwUndeclared(IOException failure) throws X {
+    throw (X) failure;
   }
 
   /**
