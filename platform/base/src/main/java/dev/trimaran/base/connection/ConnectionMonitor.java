@@ -8,10 +8,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,9 +28,9 @@ public final class ConnectionMonitor<C extends Replaceable<C>> {
   /** A replacement takes up to six ticks, so it precedes the next attempt of a call. */
   private static final int TICKS_PER_ATTEMPT = 8;
 
-  private static final long MIN_TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
-  private static final long MAX_TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
-  private static final long IDLE_PING_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long MIN_TICK_NANOS = Duration.ofMillis(50).toNanos();
+  private static final long MAX_TICK_NANOS = Duration.ofMillis(250).toNanos();
+  private static final long IDLE_PING_NANOS = Duration.ofSeconds(1).toNanos();
 
   /** Socket buffers hide the progress of an upload, so a link of about 256 kbit/s is assumed. */
   private static final long UPLOAD_NANOS_PER_BYTE = 30_000;
@@ -42,7 +40,7 @@ public final class ConnectionMonitor<C extends Replaceable<C>> {
 
   private final long tickNanos;
   private final long timeoutNanos;
-  private final Executor nextTick;
+  private final ObjLongConsumer<Runnable> timer;
 
   // Guarded by this.
   private final Silence silence = new Silence();
@@ -54,26 +52,19 @@ public final class ConnectionMonitor<C extends Replaceable<C>> {
   private boolean isTicking;
   private boolean isClosed;
 
-  /** Takes the timeouts of a call and of one of its attempts. */
-  public ConnectionMonitor(C first, Duration timeout, Duration attemptTimeout) {
-    this(
-        first,
-        timeout,
-        attemptTimeout,
-        CompletableFuture.delayedExecutor(
-            tickNanos(attemptTimeout), TimeUnit.NANOSECONDS, Runnable::run));
-  }
-
-  ConnectionMonitor(C first, Duration timeout, Duration attemptTimeout, Executor nextTick) {
+  /**
+   * Takes the timeouts of a call and of one of its attempts.
+   *
+   * @param timer runs a task on another thread after a number of nanoseconds
+   */
+  public ConnectionMonitor(
+      C first, Duration timeout, Duration attemptTimeout, ObjLongConsumer<Runnable> timer) {
     this.current = first;
     this.timeoutNanos = Durations.nanos(timeout);
-    this.tickNanos = tickNanos(attemptTimeout);
-    this.nextTick = nextTick;
-  }
-
-  private static long tickNanos(Duration attemptTimeout) {
-    return Math.clamp(
-        Durations.nanos(attemptTimeout) / TICKS_PER_ATTEMPT, MIN_TICK_NANOS, MAX_TICK_NANOS);
+    this.tickNanos =
+        Math.clamp(
+            Durations.nanos(attemptTimeout) / TICKS_PER_ATTEMPT, MIN_TICK_NANOS, MAX_TICK_NANOS);
+    this.timer = timer;
   }
 
   /** One call or stream on a connection. */
@@ -103,7 +94,7 @@ public final class ConnectionMonitor<C extends Replaceable<C>> {
         group.remove(this);
         if (group.isEmpty() && replaced.containsKey(connection)) {
           replaced.remove(connection);
-          closeLater(connection);
+          connection.discard();
         }
       }
     }
@@ -120,7 +111,7 @@ public final class ConnectionMonitor<C extends Replaceable<C>> {
     uses.add(use);
     if (!isTicking && !isClosed) {
       isTicking = true;
-      nextTick.execute(this::tick);
+      timer.accept(this::tick, tickNanos);
     }
     return use;
   }
@@ -146,7 +137,7 @@ public final class ConnectionMonitor<C extends Replaceable<C>> {
       return spare != null && spare.received() > 0 ? replaceWith(spare) : continueSilence();
     } finally {
       if (isTicking) {
-        nextTick.execute(this::tick);
+        timer.accept(this::tick, tickNanos);
       }
     }
   }
@@ -190,7 +181,7 @@ public final class ConnectionMonitor<C extends Replaceable<C>> {
     List<Runnable> notifications = new ArrayList<>();
     uses.forEach(use -> notifications.add(() -> use.onReplaced.accept(use.connection)));
     if (uses.isEmpty()) {
-      closeLater(current);
+      current.discard();
     } else {
       replaced.put(current, uses);
     }
@@ -203,14 +194,9 @@ public final class ConnectionMonitor<C extends Replaceable<C>> {
 
   private void discardSpare() {
     if (spare != null) {
-      closeLater(spare);
+      spare.discard();
       spare = null;
     }
-  }
-
-  /** Neither the timer nor a network thread may wait for a connection to close. */
-  private void closeLater(C connection) {
-    Thread.ofVirtual().name("trimaran-connection-close").start(connection::close);
   }
 
   /** Closes all connections. Later uses get a closed connection. */

@@ -13,4 +13,9 @@ public interface Replaceable<C> {
 
   /** Fails all calls. This method may wait briefly. */
   void close();
+
+  /** Closes a connection that has no uses, without waiting. */
+  default void discard() {
+    close();
+  }
 }

@@ -2,7 +2,6 @@ package dev.trimaran.base.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.testsupport.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,14 +15,15 @@ class ConnectionMonitorTest {
   private final List<Runnable> timer = new ArrayList<>();
   private final Link first = new Link();
   private final ConnectionMonitor<Link> monitor =
-      new ConnectionMonitor<>(first, Duration.ofSeconds(10), Duration.ofSeconds(2), timer::add);
+      new ConnectionMonitor<>(
+          first, Duration.ofSeconds(10), Duration.ofSeconds(2), (tick, nanos) -> timer.add(tick));
   private boolean isNodePaused;
 
   private final class Link implements Replaceable<Link> {
     long received;
     int pings;
     boolean isSilent;
-    volatile boolean isClosed;
+    boolean isClosed;
 
     @Override
     public long received() {
@@ -76,7 +76,7 @@ class ConnectionMonitorTest {
     assertThat(spares).containsExactly(monitor.current());
     assertThat(first.isClosed).isFalse();
     call.end();
-    Await.until("the old connection is closed", () -> first.isClosed);
+    assertThat(first.isClosed).isTrue();
   }
 
   @Test
@@ -97,7 +97,7 @@ class ConnectionMonitorTest {
     spares.getLast().received++;
     tick(1);
     assertThat(replaced).isEmpty();
-    Await.until("the spares are closed", () -> spares.stream().allMatch(link -> link.isClosed));
+    assertThat(spares).allMatch(link -> link.isClosed);
   }
 
   @Test

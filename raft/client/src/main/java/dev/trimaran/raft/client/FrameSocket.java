@@ -2,8 +2,8 @@ package dev.trimaran.raft.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimaran.base.connection.OutboundProxies;
 import dev.trimaran.base.tls.Tls;
+import dev.trimaran.raft.client.dns.OutboundProxies;
 import dev.trimaran.raft.client.frame.Frames;
 import io.grpc.Status;
 import java.io.BufferedInputStream;

@@ -23,7 +23,12 @@ final class MonitoredConnection implements NodeConnection {
   private final ConnectionMonitor<Transport> monitor;
 
   MonitoredConnection(Transport first, KvClientConfig config) {
-    monitor = new ConnectionMonitor<>(first, config.timeout(), config.attemptTimeout());
+    monitor =
+        new ConnectionMonitor<>(
+            first,
+            config.timeout(),
+            config.attemptTimeout(),
+            (tick, nanos) -> UnaryCall.after(nanos).execute(tick));
   }
 
   @Override

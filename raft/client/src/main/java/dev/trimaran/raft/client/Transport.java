@@ -8,6 +8,12 @@ import java.util.concurrent.TimeUnit;
 
 /** A connection that a {@link MonitoredConnection} can replace. */
 interface Transport extends NodeConnection, Replaceable<Transport> {
+  /** Neither the timer nor a network thread may wait for gRPC to close. */
+  @Override
+  default void discard() {
+    Thread.ofVirtual().name("trimaran-kv-close").start(this::close);
+  }
+
   /**
    * Calls gRPC's health check, because servers limit the rate of HTTP/2 pings. The check needs no
    * login, and an error is a response too. Any message without fields can stand for its messages.

@@ -16,6 +16,7 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.stub.ClientCalls;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -30,7 +31,12 @@ final class MonitoredChannel extends ManagedChannel {
   MonitoredChannel(Supplier<ManagedChannel> channels, RemoteConfig config) {
     monitor =
         new ConnectionMonitor<>(
-            new Connection(channels), config.timeout(), config.attemptTimeout());
+            new Connection(channels),
+            config.timeout(),
+            config.attemptTimeout(),
+            (tick, nanos) ->
+                CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, Runnable::run)
+                    .execute(tick));
   }
 
   @Override

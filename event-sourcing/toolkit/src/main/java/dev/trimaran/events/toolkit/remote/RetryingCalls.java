@@ -1,6 +1,5 @@
 package dev.trimaran.events.toolkit.remote;
 
-import dev.trimaran.base.connection.OutboundProxies;
 import dev.trimaran.base.retry.ExponentialBackoff;
 import dev.trimaran.events.client.failover.CallFailure;
 import dev.trimaran.events.client.failover.CallOutcome;

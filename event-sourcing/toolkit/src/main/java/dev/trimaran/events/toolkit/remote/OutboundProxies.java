@@ -1,4 +1,4 @@
-package dev.trimaran.base.connection;
+package dev.trimaran.events.toolkit.remote;
 
 import java.net.InetSocketAddress;
 import java.net.Proxy;
@@ -8,12 +8,15 @@ import java.net.URISyntaxException;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the JVM's proxy settings as gRPC does. Addresses have the form {@code host:port}. */
-public final class OutboundProxies {
+/**
+ * Reads the JVM's proxy settings as gRPC does. Addresses have the form {@code host:port}. The
+ * key-value client has the same class, because the only shared module may not use {@code java.net}.
+ */
+final class OutboundProxies {
   private OutboundProxies() {}
 
   /** Returns the proxy for an address, or {@link Proxy#NO_PROXY}. */
-  public static Proxy select(String address) {
+  private static Proxy select(String address) {
     ProxySelector proxies = ProxySelector.getDefault();
     try {
       URI uri = new URI("https://" + address).parseServerAuthority();
@@ -24,7 +27,7 @@ public final class OutboundProxies {
   }
 
   /** Returns advice for a failed connection, or empty if no address is reached through a proxy. */
-  public static Optional<String> advice(List<String> addresses) {
+  static Optional<String> advice(List<String> addresses) {
     for (String address : addresses) {
       Proxy proxy = select(address);
       if (proxy.address() instanceof InetSocketAddress via) {
