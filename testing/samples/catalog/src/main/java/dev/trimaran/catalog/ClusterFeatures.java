@@ -2,6 +2,7 @@ package dev.trimaran.catalog;
 
 import dev.trimaran.client.Trimaran;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
+import dev.trimaran.spring.job.JobRun;
 import dev.trimaran.spring.job.OncePerCluster;
 import java.util.concurrent.locks.Lock;
 import org.springframework.context.annotation.Bean;
@@ -35,6 +36,7 @@ class ClusterFeatures {
   @OncePerCluster("count")
   @Scheduled(fixedRate = 1000)
   void count() {
+    JobRun.current(); // Fails if Spring runs the method without the lock.
     Lock lock = locks.obtain("counts");
     lock.lock();
     try {
