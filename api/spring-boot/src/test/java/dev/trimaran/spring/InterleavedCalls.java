@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import dev.trimaran.testsupport.Await;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,9 @@ final class InterleavedCalls implements AutoCloseable {
     /** The loads that are running, or are waiting for their commit. */
     final List<Load> loads = new ArrayList<>();
 
+    /** The transaction whose put is the only pending load or change. Other puts may just evict. */
+    @Nullable Caller onlyWriter;
+
     boolean mustHit;
 
     Key(String name) {
@@ -60,7 +64,7 @@ final class InterleavedCalls implements AutoCloseable {
     final CompletableFuture<Boolean> released = new CompletableFuture<>();
     final CompletableFuture<List<Integer>> result;
     boolean mayStore = true;
-    boolean mustStore = true;
+    boolean mustStore;
 
     Load(Caller caller, Key key) {
       this.caller = caller;
@@ -91,6 +95,9 @@ final class InterleavedCalls implements AutoCloseable {
 
     /** The keys that the transaction has changed, for which it need not use the cache. */
     final Set<Key> changed = new HashSet<>();
+
+    /** The transaction's uncommitted values, which only this caller may receive. */
+    final Map<Key, List<Integer>> pending = new HashMap<>();
 
     final Cache cache;
     @Nullable TransactionStatus transaction;
@@ -167,6 +174,7 @@ final class InterleavedCalls implements AutoCloseable {
     keys.forEach(key -> key.loads.removeIf(load -> load.caller == caller));
     caller.atCommit.clear();
     caller.changed.clear();
+    caller.pending.clear();
     caller.transaction = null;
     caller.isReadOnly = false;
     caller.defers = false;
@@ -187,16 +195,28 @@ final class InterleavedCalls implements AutoCloseable {
       List<Integer> seen = await(load.result);
       log(caller, "receives " + seen);
       require(seen.size() == 1, "a hit has a caller's later modification");
-      require(key.values.contains(seen.subList(0, 1)), "a hit is stale or uncommitted");
+      List<Integer> value = seen.subList(0, 1);
+      require(
+          key.values.contains(value) || value.equals(caller.pending.get(key)),
+          "a hit is stale or uncommitted");
       return;
     }
     log(caller, "starts loading " + key.name);
     require(!key.mustHit || caller.changed.contains(key), "a miss instead of a hit");
+    load.mustStore = isIdle(key);
+    disturb(key);
     key.loads.add(load);
-    if (key.loads.size() > 1) {
-      key.loads.forEach(each -> each.mustStore = false);
-    }
     caller.paused = load;
+  }
+
+  private boolean isIdle(Key key) {
+    return key.loads.isEmpty() && callers.stream().noneMatch(each -> each.changed.contains(key));
+  }
+
+  /** The cache may discard a value whose load or transaction overlaps another load or change. */
+  private static void disturb(Key key) {
+    key.onlyWriter = null;
+    key.loads.forEach(load -> load.mustStore = false);
   }
 
   private void finish(Load load) throws Exception {
@@ -204,6 +224,9 @@ final class InterleavedCalls implements AutoCloseable {
     load.released.complete(true);
     require(await(load.result).equals(List.of(load.value)), "a loader's result was replaced");
     load.caller.paused = null;
+    if (load.caller.defers) {
+      load.caller.pending.put(load.key, List.of(load.value));
+    }
     apply(
         load.caller,
         () -> {
@@ -218,13 +241,18 @@ final class InterleavedCalls implements AutoCloseable {
   private void put(Caller caller, Key key) throws Exception {
     List<Integer> value = List.of(step);
     List<Integer> list = new ArrayList<>(value);
+    boolean wasIdle = isIdle(key);
     change(caller, "puts " + key.name, List.of(key), () -> caller.cache.put(key.name, list));
     list.add(-1);
+    if (caller.defers) {
+      caller.pending.put(key, value);
+      key.onlyWriter = wasIdle ? caller : null;
+    }
     apply(
         caller,
         () -> {
           key.values.add(value);
-          key.mustHit = true;
+          key.mustHit = !caller.defers || key.onlyWriter == caller;
         });
   }
 
@@ -232,6 +260,8 @@ final class InterleavedCalls implements AutoCloseable {
       throws Exception {
     log(caller, action);
     await(caller.thread.submit(call));
+    changed.forEach(InterleavedCalls::disturb);
+    changed.forEach(caller.pending::remove);
     if (caller.defers) {
       caller.changed.addAll(changed);
     }
@@ -242,7 +272,6 @@ final class InterleavedCalls implements AutoCloseable {
     key.values.clear();
     key.mustHit = false;
     for (Load load : key.loads) {
-      load.mustStore = false;
       // The caller's remaining loads began after this change, and have seen its data.
       if (load.caller != caller) {
         load.mayStore = false;
