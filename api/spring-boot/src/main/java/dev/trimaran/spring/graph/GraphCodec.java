@@ -83,11 +83,9 @@ public final class GraphCodec implements Codec<Object> {
       difference = Comparison.between(value, read(encoded.bytes), RESTORED);
     } catch (UncacheableException e) {
       throw e.inside(Comparison.rootName(value));
-    } catch (DecodeException
-        | RuntimeException
-        | StackOverflowError
-        | LinkageError
-        | AssertionError e) {
+    } catch (StackOverflowError e) {
+      throw new UncacheableException(Comparison.rootName(value) + GraphWriter.TOO_DEEP, e);
+    } catch (DecodeException | RuntimeException | LinkageError | AssertionError e) {
       throw new UncacheableException(Comparison.rootName(value) + " cannot be copied: " + e, e);
     }
     if (difference != null) {

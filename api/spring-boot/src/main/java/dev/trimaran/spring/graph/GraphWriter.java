@@ -23,6 +23,9 @@ final class GraphWriter {
   /** The longest chain of references that is followed. */
   static final int MAX_DEPTH = 1000;
 
+  static final String TOO_DEEP =
+      " is nested more than " + MAX_DEPTH + " levels deep, or too deeply for the thread's stack";
+
   private static final long OPEN = -1;
 
   /** Nested shared parts grow exponentially as a tree, so the sum must not overflow. */
@@ -55,35 +58,50 @@ final class GraphWriter {
     Object value = LazyAssociations.withoutProxy(original);
     Integer earlier = objectNumbers.get(value);
     if (earlier != null) {
-      bytes.varint(REFERENCE).varint(earlier);
-      if (treeSizes.get(earlier) == OPEN) {
-        hasCycle = true;
-      } else {
-        savedBytes = Math.min(MAX_SAVED_BYTES, savedBytes + treeSizes.get(earlier));
-      }
+      writeReference(earlier);
       return;
     }
     try {
-      if (++depth > MAX_DEPTH) {
-        throw new UncacheableException(" is nested more than " + MAX_DEPTH + " levels deep", null);
-      }
-      Form form = forms.of(value);
-      Integer number = formNumbers.putIfAbsent(form.name(), formNumbers.size());
-      if (number == null) {
-        bytes.varint(NEW_FORM).string(form.name()).varint(form.shape());
-      } else {
-        bytes.varint((long) FIRST_FORM + number);
-      }
+      Form form = begin(value);
       long start = treeBytes();
       int firstNumber = treeSizes.size();
       form.write(value, this);
-      if (treeSizes.size() > firstNumber) {
-        treeSizes.set(requireNonNull(objectNumbers.get(value)), treeBytes() - start);
-      }
-      depth--;
+      end(value, firstNumber, start);
     } catch (UncacheableException e) {
       throw e.inside(step);
     }
+  }
+
+  private void writeReference(int number) {
+    bytes.varint(REFERENCE).varint(number);
+    if (treeSizes.get(number) == OPEN) {
+      hasCycle = true;
+    } else {
+      savedBytes = Math.min(MAX_SAVED_BYTES, savedBytes + treeSizes.get(number));
+    }
+  }
+
+  /** Writes the tag. A separate method keeps the stack frames of the recursion small. */
+  private Form begin(Object value) {
+    depth++;
+    if (depth > MAX_DEPTH) {
+      throw new UncacheableException(TOO_DEEP, null);
+    }
+    Form form = forms.of(value);
+    Integer number = formNumbers.putIfAbsent(form.name(), formNumbers.size());
+    if (number == null) {
+      bytes.varint(NEW_FORM).string(form.name()).varint(form.shape());
+    } else {
+      bytes.varint((long) FIRST_FORM + number);
+    }
+    return form;
+  }
+
+  private void end(Object value, int firstNumber, long start) {
+    if (treeSizes.size() > firstNumber) {
+      treeSizes.set(requireNonNull(objectNumbers.get(value)), treeBytes() - start);
+    }
+    depth--;
   }
 
   void writeAll(List<? extends @Nullable Object> values, String step) {

@@ -2,9 +2,11 @@ package dev.trimaran.spring.graph;
 
 import static java.util.Objects.requireNonNull;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class HookStreams {
   private final List<@Nullable Object> items = new ArrayList<>();
   private final Budget budget;
+  private final ByteArrayOutputStream rawBytes = new ByteArrayOutputStream();
   private int position;
 
   HookStreams(Budget budget) {
@@ -37,6 +40,17 @@ final class HookStreams {
 
     @Override
     public void flush() {}
+
+    @Override
+    public void write(byte[] bytes) {
+      write(bytes, 0, bytes.length);
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) {
+      budget.spend(length);
+      rawBytes.write(bytes, offset, length);
+    }
 
     @Override
     public void writeBoolean(boolean value) {
@@ -75,6 +89,8 @@ final class HookStreams {
   }
 
   final class Input extends ObjectInputStream {
+    private final ByteBuffer unread = ByteBuffer.wrap(rawBytes.toByteArray());
+
     Input() throws IOException {}
 
     @Override
@@ -84,6 +100,16 @@ final class HookStreams {
 
     @Override
     public void defaultReadObject() {}
+
+    @Override
+    public void readFully(byte[] bytes) {
+      unread.get(bytes);
+    }
+
+    @Override
+    public void readFully(byte[] bytes, int offset, int length) {
+      unread.get(bytes, offset, length);
+    }
 
     @Override
     public boolean readBoolean() {

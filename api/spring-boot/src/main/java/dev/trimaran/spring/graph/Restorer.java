@@ -1,6 +1,11 @@
 package dev.trimaran.spring.graph;
 
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Turns the copied fields of an object into an object that is valid in this JVM, or rejects it. */
 final class Restorer {
@@ -51,7 +56,7 @@ final class Restorer {
       in.budget.payForEquals(copy); // The class may write each shared part once for each path.
     }
     Object restored = hooks.exist() ? hooks.restore(copy, in.budget) : copy;
-    if (restored != copy) {
+    if (restored != copy && !isLossy(copy, restored, in.budget)) {
       // An object of another class might fail the caller's cast.
       if (isReplaceable && type.isInstance(restored)) {
         return restored;
@@ -73,6 +78,37 @@ final class Restorer {
     if (hashUse.storesHashes && !(isCopiedContainer && copy instanceof Set)) {
       in.storedHashes.check(copy);
     }
+  }
+
+  /**
+   * Returns whether rebuilding has changed plain data, as when a tree passes through JSON and a
+   * long becomes an int. The copy of the fields is then the one that equals the method's result.
+   */
+  private boolean isLossy(Object copy, Object restored, Budget budget) {
+    return hooks.rebuild()
+        && !Tables.isContainer(type)
+        && !hashUse.isIdentity
+        && !hashUse.storesHashes
+        && !restored.equals(copy)
+        && !(type.isInstance(restored) && hooks.restore(copy, budget) == restored)
+        && comparesOnlyData(copy);
+  }
+
+  private static boolean comparesOnlyData(Object copy) {
+    Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    List<@Nullable Object> pending = new ArrayList<>(List.of(copy));
+    while (!pending.isEmpty()) {
+      Object part = pending.removeLast();
+      if (part != null && !Tables.isPlain(part) && !seen.contains(part)) {
+        seen.add(part);
+        HashUse use = HashUse.of(part.getClass());
+        if (use.isIdentity && !part.getClass().isArray()) {
+          return false;
+        }
+        Tables.forEachPart(part, use.compared, pending::add);
+      }
+    }
+    return true;
   }
 
   private boolean isInterchangeable(Object copy, Object restored, Budget budget) {

@@ -40,6 +40,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 @Tag("jdk")
 class RestorerTest {
@@ -197,6 +198,7 @@ class RestorerTest {
             HashMultiset.create(List.of("a", "a", "b")),
             ImmutableTable.builder().put("a", 1, MONDAY).put("a", 2, SUNDAY).build(),
             HashBasedTable.create(ImmutableTable.of("a", 1, MONDAY)),
+            JsonNodeFactory.instance.objectNode().put("id", 2L).put("name", "a").put("size", 1.5f),
             pairs,
             ImmutableSetMultimap.copyOf(pairs),
             ArrayListMultimap.create(pairs))) {
