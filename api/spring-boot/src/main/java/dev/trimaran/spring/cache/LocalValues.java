@@ -28,7 +28,7 @@ record LocalValues(ValueCodec serialization, GraphCodec graphs) implements Codec
       if (GraphCodec.checkSerialized(value, copy, false)) {
         return serialized;
       }
-    } catch (RuntimeException | StackOverflowError | LinkageError ignored) {
+    } catch (RuntimeException | StackOverflowError | InternalError | LinkageError ignored) {
       // If the fields cannot be copied either, that failure names the field.
     }
     try {
@@ -47,7 +47,7 @@ record LocalValues(ValueCodec serialization, GraphCodec graphs) implements Codec
     try {
       GraphCodec.checkSerialized(value, serialization.decode(serialized), true);
       return true;
-    } catch (RuntimeException | StackOverflowError | LinkageError e) {
+    } catch (RuntimeException | StackOverflowError | InternalError | LinkageError e) {
       return !(e instanceof UncacheableException);
     }
   }

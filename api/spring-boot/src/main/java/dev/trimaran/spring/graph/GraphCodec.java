@@ -83,7 +83,7 @@ public final class GraphCodec implements Codec<Object> {
       difference = Comparison.between(value, read(encoded.bytes), RESTORED);
     } catch (UncacheableException e) {
       throw e.inside(Comparison.rootName(value));
-    } catch (StackOverflowError e) {
+    } catch (StackOverflowError | InternalError e) { // Field.get wraps a stack overflow.
       throw new UncacheableException(Comparison.rootName(value) + GraphWriter.TOO_DEEP, e);
     } catch (DecodeException | RuntimeException | LinkageError | AssertionError e) {
       throw new UncacheableException(Comparison.rootName(value) + " cannot be copied: " + e, e);
@@ -100,7 +100,11 @@ public final class GraphCodec implements Codec<Object> {
       return read(bytes);
     } catch (UncacheableException e) {
       throw new IllegalArgumentException("value" + e.getMessage(), e);
-    } catch (DecodeException | StackOverflowError | LinkageError | AssertionError e) {
+    } catch (DecodeException
+        | StackOverflowError
+        | InternalError
+        | LinkageError
+        | AssertionError e) {
       throw new IllegalArgumentException("the entry is damaged or nested too deeply", e);
     }
   }
