@@ -38,7 +38,7 @@ import org.springframework.util.unit.DataSize;
 @ConditionalOnBean(CacheAspectSupport.class)
 @Conditional({
   CacheManagerAutoConfiguration.NoOtherType.class,
-  ReplacedProvider.NoCustomManager.class
+  ReplacedProvider.OnlyBootCaches.class
 })
 @Import(ReplacedProvider.Replacement.class)
 @EnableConfigurationProperties(CacheProperties.class)

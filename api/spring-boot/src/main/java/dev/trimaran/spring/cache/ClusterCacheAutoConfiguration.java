@@ -29,7 +29,7 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 @AutoConfigureOrder(ReplacedProvider.ORDER)
 @ConditionalOnClass(Trimaran.class)
 @ConditionalOnBean(CacheAspectSupport.class)
-@Conditional({ClusterCacheAutoConfiguration.Selected.class, ReplacedProvider.NoCustomManager.class})
+@Conditional({ClusterCacheAutoConfiguration.Selected.class, ReplacedProvider.OnlyBootCaches.class})
 @Import(ReplacedProvider.Replacement.class)
 @EnableConfigurationProperties(CacheProperties.class)
 class ClusterCacheAutoConfiguration {

@@ -124,8 +124,8 @@ record ReplacedProvider(String configuration, String type) {
   }
 
   /** Matches unless the application or another library defines the cache manager. */
-  static final class NoCustomManager extends AnyNestedCondition {
-    NoCustomManager() {
+  static final class OnlyBootCaches extends AnyNestedCondition {
+    OnlyBootCaches() {
       super(ConfigurationPhase.REGISTER_BEAN);
     }
 
