@@ -45,6 +45,7 @@ final class ImportArrows {
                   "io",
                   "raft.core",
                   "raft.node",
+                  "events.client",
                   "events.core",
                   "events.node",
                   "events.toolkit",

@@ -1,7 +1,7 @@
 package dev.trimaran.base.reflect;
 
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The static caches that refer to an application's classes, such as those of Jackson's mappers.
@@ -9,16 +9,16 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * can be collected. A cache registers itself, so closing loads no library that was not in use.
  */
 public final class TypeCaches {
-  private static final List<Runnable> CLEARERS = new CopyOnWriteArrayList<>();
+  private static final Map<Runnable, Boolean> CLEARERS = new ConcurrentHashMap<>();
 
   private TypeCaches() {}
 
   /** Adds an action that must be safe to run while other threads use the cache. */
   public static void register(Runnable clearer) {
-    CLEARERS.add(clearer);
+    CLEARERS.put(clearer, true);
   }
 
   public static void clear() {
-    CLEARERS.forEach(Runnable::run);
+    CLEARERS.keySet().forEach(Runnable::run);
   }
 }
