@@ -1,7 +1,7 @@
 package dev.trimaran.base.reflect;
 
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * The static caches that refer to an application's classes, such as those of Jackson's mappers.
@@ -9,16 +9,23 @@ import java.util.concurrent.ConcurrentHashMap;
  * can be collected. A cache registers itself, so closing loads no library that was not in use.
  */
 public final class TypeCaches {
-  private static final Map<Runnable, Boolean> CLEARERS = new ConcurrentHashMap<>();
+  private static final List<Runnable> CLEARERS = new ArrayList<>();
 
   private TypeCaches() {}
 
   /** Adds an action that must be safe to run while other threads use the cache. */
   public static void register(Runnable clearer) {
-    CLEARERS.put(clearer, true);
+    synchronized (CLEARERS) {
+      CLEARERS.add(clearer);
+    }
   }
 
   public static void clear() {
-    CLEARERS.keySet().forEach(Runnable::run);
+    // An action can wait for a class whose initializer is registering, so it runs without the lock.
+    List<Runnable> clearers;
+    synchronized (CLEARERS) {
+      clearers = List.copyOf(CLEARERS);
+    }
+    clearers.forEach(Runnable::run);
   }
 }
