@@ -133,9 +133,11 @@ public final class DashboardBook implements RecipeBook {
                     "GET /api/data/event")
                 .before(this::appendCauses)
                 .withClients(6),
-            recipe("feeds", client -> http.stall(12, "/api/feed", null), "GET /api/feed"),
+            recipe("feeds", client -> http.stall(client, 12, "/api/feed", null), "GET /api/feed"),
             recipe(
-                "trace downloads", client -> http.stall(12, "/api/trace", null), "GET /api/trace"),
+                "trace downloads",
+                client -> http.stall(client, 12, "/api/trace", null),
+                "GET /api/trace"),
             recipe(
                     "manual",
                     client -> http.get("/manual/reference/cli.md").expect(client, 200, "</html>"),

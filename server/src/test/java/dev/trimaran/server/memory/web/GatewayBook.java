@@ -84,10 +84,11 @@ public final class GatewayBook implements RecipeBook {
                     RANGE)
                 .withClients(0),
             recipe("transaction of ranges", this::transaction, TXN).withClients(3),
-            recipe("snapshots", client -> http.stall(1, SNAPSHOT, ""), SNAPSHOT),
+            recipe("snapshots", client -> http.stall(client, 1, SNAPSHOT, ""), SNAPSHOT),
             recipe(
                 "stalled connections",
-                client -> http.stall(4, RANGE, "{" + prefix("fill/large/") + ",'limit':20}"),
+                client ->
+                    http.stall(client, 4, RANGE, "{" + prefix("fill/large/") + ",'limit':20}"),
                 RANGE),
             recipe(
                     "stalled HTTP/2 streams",
@@ -97,7 +98,10 @@ public final class GatewayBook implements RecipeBook {
             recipe("one event for many watchers", client -> fanOut(), WATCH)
                 .withClients(0)
                 .after(() -> removeKeys(http)),
-            recipe("most watches", client -> http.stall(1, WATCH, WATCH_OWN.repeat(10_000)), WATCH)
+            recipe(
+                    "most watches",
+                    client -> http.stall(client, 1, WATCH, WATCH_OWN.repeat(10_000)),
+                    WATCH)
                 .withClients(8),
             recipe(
                     "most renewals",

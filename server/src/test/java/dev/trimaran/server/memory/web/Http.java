@@ -14,6 +14,7 @@ import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -108,8 +109,11 @@ record Http(int port) {
     return new Response(status, bytes, text.toString().replace('"', '\''));
   }
 
-  /** Sends a request on many connections, and reads one byte from each before it closes any. */
-  void stall(int connections, String path, @Nullable String body) throws IOException {
+  /**
+   * Sends a request on many connections, and reads one byte from each before it closes any. A full
+   * node may close the connections of a client that is not alone.
+   */
+  void stall(int client, int connections, String path, @Nullable String body) throws IOException {
     String content = body == null ? "" : body;
     byte[] request =
         json(
@@ -122,7 +126,14 @@ record Http(int port) {
         sockets.getLast().getOutputStream().write(request);
       }
       for (Socket socket : sockets) {
-        assertThat(socket.getInputStream().read()).isEqualTo('H');
+        int first = socket.getInputStream().read();
+        if (client == 0 || first != -1) {
+          assertThat(first).isEqualTo('H');
+        }
+      }
+    } catch (SocketException e) {
+      if (client == 0) {
+        throw e;
       }
     } finally {
       for (Socket socket : sockets) {
