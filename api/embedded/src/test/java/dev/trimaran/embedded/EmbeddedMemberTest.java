@@ -58,7 +58,7 @@ class EmbeddedMemberTest {
   }
 
   @Test
-  @DisabledOnOs(OS.WINDOWS)
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "cannot move a directory with open files")
   void reportsAMissingDirectoryInsteadOfAFullDisk() throws IOException {
     Path data = directory.resolve("data");
     try (EmbeddedMember member =

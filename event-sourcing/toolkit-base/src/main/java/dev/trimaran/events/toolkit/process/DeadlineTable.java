@@ -60,7 +60,7 @@ final class DeadlineTable {
       own.add(entry);
       return;
     }
-    // Of two deadlines whose names have been merged, the later replaces the earlier.
+    // If a rename has merged two names, the later deadline replaces the earlier deadline.
     String name = currentName(entry.name());
     own.removeIf(other -> other.name().equals(name) && other.position() <= entry.position());
     if (own.stream().noneMatch(other -> other.name().equals(name))) {
