@@ -2,6 +2,7 @@ package dev.trimaran.benchmarks;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.benchmarks.cache.cluster.ClusterCommand;
+import dev.trimaran.benchmarks.cache.commands.CommandsCommand;
 import dev.trimaran.benchmarks.cache.expiry.ExpiryCommand;
 import dev.trimaran.benchmarks.cache.memory.MemoryCommand;
 import dev.trimaran.benchmarks.cache.throughput.ThroughputCommand;
@@ -127,6 +128,7 @@ final class AllCommand implements Callable<Integer> {
   private static final List<Preset> ON_REQUEST =
       List.of(
           new Preset("first-lock", FirstLockCommand::new, "", "", ""),
+          new Preset("commands", CommandsCommand::new, "", "--seconds=0.3", "--seconds=0.05"),
           new Preset("locks", LocksCommand::new, "", "", ""),
           new Preset(
               "api-lock", ApiCommand::new, "--against=curator;--rows=lock;--threads=1", "", ""),

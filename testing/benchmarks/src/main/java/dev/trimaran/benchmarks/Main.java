@@ -1,6 +1,7 @@
 package dev.trimaran.benchmarks;
 
 import dev.trimaran.benchmarks.cache.cluster.ClusterCommand;
+import dev.trimaran.benchmarks.cache.commands.CommandsCommand;
 import dev.trimaran.benchmarks.events.EventsCommand;
 import dev.trimaran.benchmarks.events.WorkersCommand;
 import dev.trimaran.benchmarks.kv.KvCommand;
@@ -35,6 +36,7 @@ import picocli.CommandLine.Command;
       KvCommand.class,
       RestartCommand.class,
       CacheBenchCommand.class,
+      CommandsCommand.class,
       ClusterCommand.class,
       EmbeddedCommand.class,
       EventsCommand.class,
