@@ -8,7 +8,7 @@ import io.netty.buffer.ByteBuf;
  */
 public final class GrpcMessage {
 
-  static final int PREFIX_BYTES = 5;
+  public static final int PREFIX_BYTES = 5;
 
   private GrpcMessage() {}
 

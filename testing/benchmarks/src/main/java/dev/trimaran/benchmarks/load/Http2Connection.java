@@ -28,6 +28,7 @@ final class Http2Connection extends ByteToMessageDecoder {
   private static final int MAX_FRAME_BYTES = 16_384;
   private static final int WINDOW_UPDATE_BYTES = 1 << 20;
   private static final int WINDOW_BYTES = 1 << 30;
+  private static final int DEFAULT_WINDOW_BYTES = 65_535;
 
   private final LoadRun run;
   private final Workload workload;
@@ -36,16 +37,21 @@ final class Http2Connection extends ByteToMessageDecoder {
   private final DefaultHttp2FrameReader reader = new DefaultHttp2FrameReader(false);
   private final Frames frames = new Frames();
   private final IntObjectHashMap<Call> calls = new IntObjectHashMap<>();
-  private final ByteBuf body = Unpooled.buffer(MAX_FRAME_BYTES);
   private @Nullable ByteBuf pending;
   private int nextStream = 1;
-  private long sendWindow = 65_535;
+  private long sendWindow = DEFAULT_WINDOW_BYTES;
+  private int initialStreamWindow = DEFAULT_WINDOW_BYTES;
   private int received;
 
   /** The request in flight for one client. The object is reused for the next request. */
   private static final class Call {
     final int client;
     final ReplyState reply;
+    final ByteBuf unsent = Unpooled.buffer();
+
+    /** The bytes sent on the stream, minus the increments of the stream's window. */
+    long usedWindow;
+
     int stream;
     long startedNanos;
 
@@ -119,6 +125,7 @@ final class Http2Connection extends ByteToMessageDecoder {
   /** Starts a call. */
   private void open(ChannelHandlerContext ctx, Call call) {
     call.stream = nextStream;
+    call.usedWindow = 0;
     nextStream += 2;
     calls.put(call.stream, call);
     byte[] block = call.stream == 1 ? firstBlock : HeaderBlock.SUBSEQUENT_REQUESTS;
@@ -130,24 +137,25 @@ final class Http2Connection extends ByteToMessageDecoder {
   private void send(ChannelHandlerContext ctx, Call call) {
     call.startedNanos = System.nanoTime();
     call.reply.reset();
-    workload.write(body.clear(), call.client);
-    sendWindow -= body.readableBytes();
-    data(pending(ctx), call.stream);
-    if (sendWindow < 0) {
-      throw new IllegalStateException(
-          "the server's flow-control window is exhausted; use fewer clients per connection");
-    }
+    workload.write(call.unsent.clear(), call.client);
+    data(ctx, call);
   }
 
-  /**
-   * Writes the request body as DATA frames, none larger than HTTP/2's default maximum frame size.
-   */
-  private void data(ByteBuf out, int stream) {
+  /** Writes as much of the request as the server's flow-control windows allow. */
+  private void data(ChannelHandlerContext ctx, Call call) {
+    ByteBuf body = call.unsent;
     while (body.isReadable()) {
-      int size = Math.min(MAX_FRAME_BYTES, body.readableBytes());
+      long window = Math.min(sendWindow, initialStreamWindow - call.usedWindow);
+      if (window <= 0) {
+        return;
+      }
+      int size = (int) Math.min(window, Math.min(MAX_FRAME_BYTES, body.readableBytes()));
       boolean ends = size == body.readableBytes() && !workload.usesStreamingCall();
-      header(out, size, Http2FrameTypes.DATA, ends ? Http2Flags.END_STREAM : 0, stream);
+      ByteBuf out = pending(ctx);
+      header(out, size, Http2FrameTypes.DATA, ends ? Http2Flags.END_STREAM : 0, call.stream);
       out.writeBytes(body, size);
+      sendWindow -= size;
+      call.usedWindow += size;
     }
   }
 
@@ -279,6 +287,10 @@ final class Http2Connection extends ByteToMessageDecoder {
     @Override
     public void onSettingsRead(ChannelHandlerContext ctx, Http2Settings settings) {
       header(pending(ctx), 0, Http2FrameTypes.SETTINGS, Http2Flags.ACK, 0);
+      if (settings.initialWindowSize() instanceof Integer bytes) {
+        initialStreamWindow = bytes;
+        calls.values().forEach(call -> data(ctx, call));
+      }
     }
 
     @Override
@@ -292,6 +304,10 @@ final class Http2Connection extends ByteToMessageDecoder {
     public void onWindowUpdateRead(ChannelHandlerContext ctx, int streamId, int increment) {
       if (streamId == 0) {
         sendWindow += increment;
+        calls.values().forEach(call -> data(ctx, call));
+      } else if (calls.get(streamId) instanceof Call call) {
+        call.usedWindow -= increment;
+        data(ctx, call);
       }
     }
 

@@ -83,6 +83,16 @@ class LoadGeneratorTest {
   }
 
   @Test
+  void sendsRequestsThatExceedTheFlowControlWindow() throws Exception {
+    try (var generator = new LoadGenerator()) {
+      var puts = Puts.inOrder(new KeySpace(3), 1_500_000);
+      LoadResult result = generator.runCalls(puts, shape(1, 2), 3, Duration.ofMinutes(1));
+      assertThat(result.errors()).as(result.firstError()).isZero();
+    }
+    assertThat(keys).hasSize(3).contains("k0000000002:1500000");
+  }
+
+  @Test
   void countsWhatWasRefused() throws Exception {
     refuseEvery.set(10);
     try (var generator = new LoadGenerator()) {
