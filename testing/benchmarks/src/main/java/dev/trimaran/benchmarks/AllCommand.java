@@ -12,6 +12,7 @@ import dev.trimaran.benchmarks.harness.RunOptions;
 import dev.trimaran.benchmarks.harness.Suite;
 import dev.trimaran.benchmarks.harness.SuiteCommand;
 import dev.trimaran.benchmarks.kv.KvCommand;
+import dev.trimaran.benchmarks.kv.KvOperationsCommand;
 import dev.trimaran.benchmarks.kv.LocksCommand;
 import dev.trimaran.benchmarks.kv.RestartCommand;
 import dev.trimaran.benchmarks.library.ApiCommand;
@@ -47,7 +48,8 @@ import picocli.CommandLine.Spec;
       "The main suites are up, kv, events, cache, embedded, raft and restart. The additional suites"
           + " are memory, expiry, events-bulk, cache-cluster, api and projections. Unless"
           + " --suites names them, the additional suites run one round, without the earlier release.",
-      "The suites first-lock, locks, api-lock (the lock of embedded members, from their start),"
+      "The suites first-lock, locks, kv-operations,"
+          + " api-lock (the lock of embedded members, from their start),"
           + " test-cluster, kv-5 and cache-cluster-5 (five nodes), workers and events-postgres (the"
           + " toolkit's log in PostgreSQL) run only if --suites names them."
     },
@@ -129,6 +131,12 @@ final class AllCommand implements Callable<Integer> {
       List.of(
           new Preset("first-lock", FirstLockCommand::new, "", "", ""),
           new Preset("commands", CommandsCommand::new, "", "--seconds=0.3", "--seconds=0.05"),
+          new Preset(
+              "kv-operations",
+              KvOperationsCommand::new,
+              "",
+              "--seconds=0.7;--max-warm-up=45",
+              "--keys=10000"),
           new Preset("locks", LocksCommand::new, "", "", ""),
           new Preset(
               "api-lock", ApiCommand::new, "--against=curator;--rows=lock;--threads=1", "", ""),

@@ -5,6 +5,7 @@ import dev.trimaran.benchmarks.cache.commands.CommandsCommand;
 import dev.trimaran.benchmarks.events.EventsCommand;
 import dev.trimaran.benchmarks.events.WorkersCommand;
 import dev.trimaran.benchmarks.kv.KvCommand;
+import dev.trimaran.benchmarks.kv.KvOperationsCommand;
 import dev.trimaran.benchmarks.kv.LocksCommand;
 import dev.trimaran.benchmarks.kv.RestartCommand;
 import dev.trimaran.benchmarks.library.ApiCommand;
@@ -34,6 +35,7 @@ import picocli.CommandLine.Command;
       FirstLockCommand.class,
       LocksCommand.class,
       KvCommand.class,
+      KvOperationsCommand.class,
       RestartCommand.class,
       CacheBenchCommand.class,
       CommandsCommand.class,

@@ -31,7 +31,7 @@ abstract class KvSuiteCommand extends SuiteCommand {
   @Option(
       names = "--nodes",
       paramLabel = "N",
-      description = "Number of nodes in each cluster (default: 3).")
+      description = "Number of nodes in each cluster (default: ${DEFAULT-VALUE}).")
   int nodes = 3;
 
   @Option(
