@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Collects the libraries that the `embedded`, `raft` and `api` benchmarks compare Trimaran with, and builds
-     their adapters. Not part of the main build. It has no parent, so that each library keeps its own dependency
-     versions. -->
+<!-- Collects the libraries that the `embedded`, `raft`, `api` and `spring` benchmarks compare Trimaran with,
+     and builds their adapters. Not part of the main build. It has no parent, so that each library keeps its own
+     dependency versions. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.trimaran</groupId>
@@ -12,6 +12,7 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <ratis.version>3.3.0</ratis.version>
+    <spring-boot.version>4.1.0</spring-boot.version>
   </properties>
 
   <dependencies>
@@ -76,6 +77,33 @@
       <artifactId>snappy-java</artifactId>
       <version>1.1.10.5</version>
     </dependency>
+    <!-- The application of the Spring benchmarks. The scope selects a separate directory, because Lettuce and
+         SOFAJRaft need different versions of Netty. -->
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-autoconfigure</artifactId>
+      <version>${spring-boot.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-cache</artifactId>
+      <version>${spring-boot.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-data-redis</artifactId>
+      <version>${spring-boot.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <!-- Lettuce declares an older version than Spring Boot selects. -->
+    <dependency>
+      <groupId>io.projectreactor</groupId>
+      <artifactId>reactor-core</artifactId>
+      <version>3.8.6</version>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -102,6 +130,18 @@
             </goals>
             <configuration>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
+              <includeScope>runtime</includeScope>
+            </configuration>
+          </execution>
+          <execution>
+            <id>spring</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/lib/spring</outputDirectory>
+              <includeScope>provided</includeScope>
             </configuration>
           </execution>
         </executions>

@@ -18,6 +18,8 @@ import dev.trimaran.benchmarks.kv.RestartCommand;
 import dev.trimaran.benchmarks.library.ApiCommand;
 import dev.trimaran.benchmarks.library.EmbeddedCommand;
 import dev.trimaran.benchmarks.library.RaftCommand;
+import dev.trimaran.benchmarks.library.SpringCommand;
+import dev.trimaran.benchmarks.library.SpringServerCommand;
 import dev.trimaran.benchmarks.projections.ProjectionsCommand;
 import dev.trimaran.benchmarks.report.Results;
 import dev.trimaran.benchmarks.report.SuiteResult;
@@ -50,6 +52,7 @@ import picocli.CommandLine.Spec;
           + " --suites names them, the additional suites run one round, without the earlier release.",
       "The suites first-lock, locks, kv-operations,"
           + " api-lock (the lock of embedded members, from their start),"
+          + " spring, spring-server,"
           + " test-cluster, kv-5 and cache-cluster-5 (five nodes), workers and events-postgres (the"
           + " toolkit's log in PostgreSQL) run only if --suites names them."
     },
@@ -140,6 +143,13 @@ final class AllCommand implements Callable<Integer> {
           new Preset("locks", LocksCommand::new, "", "", ""),
           new Preset(
               "api-lock", ApiCommand::new, "--against=curator;--rows=lock;--threads=1", "", ""),
+          new Preset("spring", SpringCommand::new, "--first=0", "--seconds=1;--max-warm-up=25", ""),
+          new Preset(
+              "spring-server",
+              SpringServerCommand::new,
+              "--first=0",
+              "--seconds=2;--max-warm-up=25",
+              ""),
           new Preset("test-cluster", TestClusterCommand::new, "", "", ""),
           new Preset(
               "kv-5", KvCommand::new, "--nodes=5;--clients=100;--first=0", "", "--keys=1000"),

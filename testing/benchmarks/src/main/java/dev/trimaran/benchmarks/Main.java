@@ -11,6 +11,8 @@ import dev.trimaran.benchmarks.kv.RestartCommand;
 import dev.trimaran.benchmarks.library.ApiCommand;
 import dev.trimaran.benchmarks.library.EmbeddedCommand;
 import dev.trimaran.benchmarks.library.RaftCommand;
+import dev.trimaran.benchmarks.library.SpringCommand;
+import dev.trimaran.benchmarks.library.SpringServerCommand;
 import dev.trimaran.benchmarks.projections.ProjectionsCommand;
 import dev.trimaran.benchmarks.startup.FirstLockCommand;
 import dev.trimaran.benchmarks.startup.TestClusterCommand;
@@ -41,6 +43,8 @@ import picocli.CommandLine.Command;
       CommandsCommand.class,
       ClusterCommand.class,
       EmbeddedCommand.class,
+      SpringCommand.class,
+      SpringServerCommand.class,
       EventsCommand.class,
       ProjectionsCommand.class,
       WorkersCommand.class,

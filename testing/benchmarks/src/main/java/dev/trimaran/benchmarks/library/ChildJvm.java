@@ -52,8 +52,9 @@ public final class ChildJvm {
                 "-cp",
                 String.join(
                     File.pathSeparator,
-                    classPath,
+                    // An earlier release has its own Child, which lacks the newer loads.
                     Executables.location(Child.class),
+                    classPath,
                     Executables.location(Histogram.class)))
             .with(Child.class.getName(), kind.name(), adapter, directory)
             .with(FreePorts.pick(kind.ports()).stream().map(String::valueOf).toList()));

@@ -8,6 +8,7 @@ import dev.trimaran.benchmarks.harness.Turn;
 import dev.trimaran.benchmarks.library.child.Child;
 import dev.trimaran.benchmarks.process.Executables;
 import dev.trimaran.benchmarks.process.Launcher;
+import dev.trimaran.chaos.process.cluster.ServerGroup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,6 +18,14 @@ import picocli.CommandLine.Option;
 
 /** A suite that runs each library in a child JVM. */
 abstract class LibraryCommand extends SuiteCommand {
+
+  /** The package of the adapters that are built with the competitors. */
+  static final String ADAPTERS = "dev.trimaran.benchmarks.competitors.";
+
+  /** Starts any servers that a child needs, and returns the child's JVM flags. */
+  interface Setup {
+    List<String> prepare(ServerGroup group) throws IOException, InterruptedException;
+  }
 
   /**
    * A competitor.
@@ -47,10 +56,14 @@ abstract class LibraryCommand extends SuiteCommand {
           "Additional flag for the JVM of every library, for example to record a profile. May be repeated.")
   private List<String> jvmOptions = List.of();
 
-  private final Class<?> ownAdapter;
+  private final String ownAdapter;
   private final List<Library> libraries;
 
   LibraryCommand(Class<?> ownAdapter, List<Library> libraries) {
+    this(ownAdapter.getName(), libraries);
+  }
+
+  LibraryCommand(String ownAdapter, List<Library> libraries) {
     this.ownAdapter = ownAdapter;
     this.libraries = libraries;
   }
@@ -82,35 +95,41 @@ abstract class LibraryCommand extends SuiteCommand {
   protected Contender contender(String name) throws IOException {
     for (Library library : libraries) {
       if (library.name().equals(name)) {
-        String adapter = "dev.trimaran.benchmarks.competitors." + library.adapter();
+        String adapter = ADAPTERS + library.adapter();
         return contender(
             name,
             jarVersion(library.jar()),
             jars.resolve("*").toString(),
             adapter,
-            library.flags());
+            _ -> library.flags());
       }
     }
     Launcher launcher = launcher(name);
-    return contender(
-        name, launcher.version(), launcher.classPath(), ownAdapter.getName(), List.of());
+    return contender(name, launcher.version(), launcher.classPath(), ownAdapter, _ -> List.of());
   }
 
-  private Contender contender(
-      String name, String version, String classPath, String adapter, List<String> ownFlags) {
-    List<String> flags = Stream.concat(ownFlags.stream(), jvmOptions.stream()).toList();
+  final Contender contender(
+      String name, String version, String classPath, String adapter, Setup setup) {
     return new Contender(
         (version + " " + String.join(" ", jvmOptions)).strip(),
         true,
-        turn ->
-            measure(name, new ChildJvm(turn.newGroup(), kind(), classPath, adapter, flags), turn));
+        turn -> {
+          ServerGroup group = turn.newGroup();
+          List<String> flags =
+              Stream.concat(setup.prepare(group).stream(), jvmOptions.stream()).toList();
+          measure(name, new ChildJvm(group, kind(), classPath, adapter, flags), turn);
+        });
   }
 
-  /** Returns the name and version of a competitor's jar. */
+  final String jarPath(String jar) throws IOException {
+    return jars.resolve(jar).resolveSibling(jarVersion(jar) + ".jar").toString();
+  }
+
+  /** Returns the name and version of a competitor's jar, which may be in a subdirectory. */
   final String jarVersion(String jar) throws IOException {
     return Executables.jarVersion(
-        jars,
-        jar + "-",
+        jars.resolve(jar).resolveSibling(""),
+        Path.of(jar).getFileName() + "-",
         "build it with ./build -q -f testing/benchmarks/competitors/pom.xml package, or specify"
             + " --libraries DIR");
   }

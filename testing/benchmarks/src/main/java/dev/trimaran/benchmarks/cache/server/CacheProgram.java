@@ -22,13 +22,17 @@ public record CacheProgram(String version, Protocol protocol, Program command) {
   private static final String CLASS_PATH = "CLASSPATH";
 
   /** Returns a Trimaran cache node without persistence. */
-  static CacheProgram trimaran(Launcher launcher) {
+  public static CacheProgram trimaran(Launcher launcher) {
     Program command =
         launcher
             .command("server")
             .with("--roles", "cache", "--cache-listen", "127.0.0.1:" + PORT)
             .with("--cache-save", "", "--data-dir", DIRECTORY);
     return new CacheProgram(launcher.version(), Protocol.RESP, command);
+  }
+
+  public static CacheProgram valkey(String binary) throws IOException {
+    return redis(binary, "install it (conda-forge: valkey-server), or specify --valkey PATH");
   }
 
   /** Returns Redis or Valkey, single-threaded and without persistence. */

@@ -84,9 +84,7 @@ public abstract class CacheSuiteCommand extends SuiteCommand {
   protected Contender contender(String name) throws IOException {
     CacheProgram program =
         switch (name) {
-          case VALKEY ->
-              CacheProgram.redis(
-                  valkey, "install it (conda-forge: valkey-server), or specify --valkey PATH");
+          case VALKEY -> CacheProgram.valkey(valkey);
           case REDIS ->
               CacheProgram.redis(
                   redis,

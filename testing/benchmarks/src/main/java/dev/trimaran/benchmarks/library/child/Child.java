@@ -32,7 +32,13 @@ public final class Child {
      * The constructor takes a directory and ports, and starts three members. The adapter has the
      * public methods of {@link TrimaranApi}, or only its method {@code lock}.
      */
-    API(9);
+    API(9),
+    /**
+     * The constructor starts a Spring application. The function takes {@code record} or {@code
+     * list}, clears the caches, and returns a predicate. The predicate calls the cached method with
+     * a key, and returns whether the call was a hit.
+     */
+    SPRING(0);
 
     private final int ports;
 
@@ -71,6 +77,7 @@ public final class Child {
         switch (Kind.valueOf(args[0])) {
           case CACHE -> new Hits(adapter);
           case RAFT -> new Proposals(adapter, Path.of(args[2]), ports);
+          case SPRING -> new CachedCalls(adapter);
           case API ->
               new ApiCalls(
                   adapter
