@@ -104,7 +104,6 @@
       <groupId>dev.trimaran</groupId>
       <artifactId>trimaran-event-sourcing-client</artifactId>
       <version>${project.version}</version>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.trimaran</groupId>

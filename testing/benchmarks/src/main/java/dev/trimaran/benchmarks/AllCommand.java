@@ -6,6 +6,7 @@ import dev.trimaran.benchmarks.cache.commands.CommandsCommand;
 import dev.trimaran.benchmarks.cache.expiry.ExpiryCommand;
 import dev.trimaran.benchmarks.cache.memory.MemoryCommand;
 import dev.trimaran.benchmarks.cache.throughput.ThroughputCommand;
+import dev.trimaran.benchmarks.events.EventOperationsCommand;
 import dev.trimaran.benchmarks.events.EventsCommand;
 import dev.trimaran.benchmarks.events.WorkersCommand;
 import dev.trimaran.benchmarks.harness.RunOptions;
@@ -50,7 +51,7 @@ import picocli.CommandLine.Spec;
       "The main suites are up, kv, events, cache, embedded, raft and restart. The additional suites"
           + " are memory, expiry, events-bulk, cache-cluster, api and projections. Unless"
           + " --suites names them, the additional suites run one round, without the earlier release.",
-      "The suites first-lock, locks, kv-operations,"
+      "The suites first-lock, locks, kv-operations, event-operations,"
           + " api-lock (the lock of embedded members, from their start),"
           + " spring, spring-server,"
           + " test-cluster, kv-5 and cache-cluster-5 (five nodes), workers and events-postgres (the"
@@ -158,6 +159,12 @@ final class AllCommand implements Callable<Integer> {
               ClusterCommand::new,
               "--nodes=5;--copies=2;--pipeline=1;--first=0",
               "",
+              ""),
+          new Preset(
+              "event-operations",
+              EventOperationsCommand::new,
+              "",
+              "--seconds=1;--max-warm-up=40",
               ""),
           new Preset(
               "events-postgres",

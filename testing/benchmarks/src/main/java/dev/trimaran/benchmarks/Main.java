@@ -2,6 +2,7 @@ package dev.trimaran.benchmarks;
 
 import dev.trimaran.benchmarks.cache.cluster.ClusterCommand;
 import dev.trimaran.benchmarks.cache.commands.CommandsCommand;
+import dev.trimaran.benchmarks.events.EventOperationsCommand;
 import dev.trimaran.benchmarks.events.EventsCommand;
 import dev.trimaran.benchmarks.events.WorkersCommand;
 import dev.trimaran.benchmarks.kv.KvCommand;
@@ -46,6 +47,7 @@ import picocli.CommandLine.Command;
       SpringCommand.class,
       SpringServerCommand.class,
       EventsCommand.class,
+      EventOperationsCommand.class,
       ProjectionsCommand.class,
       WorkersCommand.class,
       RaftCommand.class,

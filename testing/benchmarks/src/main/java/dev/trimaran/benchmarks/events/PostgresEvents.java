@@ -24,9 +24,12 @@ final class PostgresEvents {
         unique (stream, version))
       """;
 
-  private static final String SELECT =
+  static final String INSERT =
+      "insert into events (stream, version, id, type, data, metadata) values (?, ?, ?, ?, ?, ?)";
+
+  static final String SELECT =
       "select position, stream, version, id, type, data, metadata, created from events";
-  private static final int FETCH_SIZE = 1_000;
+  static final int FETCH_SIZE = 1_000;
 
   private PostgresEvents() {}
 
@@ -43,10 +46,7 @@ final class PostgresEvents {
 
     Appends(Connection connection, int dataBytes) throws SQLException {
       this.connection = connection;
-      this.insert =
-          connection.prepareStatement(
-              "insert into events (stream, version, id, type, data, metadata)"
-                  + " values (?, ?, ?, ?, ?, ?)");
+      this.insert = connection.prepareStatement(INSERT);
       this.data = new byte[dataBytes];
       random.nextBytes(data);
     }
@@ -68,13 +68,20 @@ final class PostgresEvents {
     }
 
     private void bind(String stream, long version) throws SQLException {
-      insert.setString(1, stream);
-      insert.setLong(2, version);
-      insert.setObject(3, new UUID(random.nextLong(), random.nextLong()));
-      insert.setString(4, "benchmark");
-      insert.setBytes(5, data);
-      insert.setBytes(6, new byte[0]);
+      var id = new UUID(random.nextLong(), random.nextLong());
+      PostgresEvents.bind(insert, stream, new EventParser.Event(id, "benchmark", version, data));
     }
+  }
+
+  /** Sets the parameters of {@link #INSERT}. */
+  static void bind(PreparedStatement insert, String stream, EventParser.Event event)
+      throws SQLException {
+    insert.setString(1, stream);
+    insert.setLong(2, event.revision());
+    insert.setObject(3, event.id());
+    insert.setString(4, event.type());
+    insert.setBytes(5, event.data());
+    insert.setBytes(6, new byte[0]);
   }
 
   /** Returns a call that reads a random stream, and expects the given number of events. */
@@ -98,17 +105,16 @@ final class PostgresEvents {
     return () -> rows(select) == events;
   }
 
-  private static int rows(PreparedStatement select) throws SQLException {
+  static EventParser.Event event(ResultSet row) throws SQLException {
+    return new EventParser.Event(
+        row.getObject(4, UUID.class), row.getString(5), row.getLong(3), row.getBytes(6));
+  }
+
+  static int rows(PreparedStatement select) throws SQLException {
     int rows = 0;
     try (ResultSet result = select.executeQuery()) {
       while (result.next()) {
-        var event =
-            new EventParser.Event(
-                result.getObject(4, UUID.class),
-                result.getString(5),
-                result.getLong(3),
-                result.getBytes(6));
-        rows += event.data().length > 0 ? 1 : 0;
+        rows += event(result).data().length > 0 ? 1 : 0;
       }
     }
     return rows;

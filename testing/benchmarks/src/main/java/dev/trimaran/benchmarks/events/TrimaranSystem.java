@@ -115,6 +115,16 @@ final class TrimaranSystem implements EventSystem {
     return generator.run(workload(row), shape(row.clients()), ramp, window, probe);
   }
 
+  String leader() {
+    return leader;
+  }
+
+  LoadResult runOneClient(
+      Workload workload, Duration ramp, Duration window, LoadGenerator.Probe probe)
+      throws InterruptedException {
+    return generator.run(workload, shape(1), ramp, window, probe);
+  }
+
   private Workload workload(EventRow row) {
     return switch (row.kind()) {
       case APPEND ->

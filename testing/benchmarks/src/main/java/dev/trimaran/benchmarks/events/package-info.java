@@ -7,6 +7,9 @@
  *                                ├─ PostgresSystem  one connection and thread per writer
  *                                └─ KafkaSystem     Kafka's own client
  * </pre>
+ *
+ * <p>{@code EventOperationsCommand} starts the same servers, and runs each {@code Operation}
+ * through an {@code OperationClient}.
  */
 @NullMarked
 package dev.trimaran.benchmarks.events;
