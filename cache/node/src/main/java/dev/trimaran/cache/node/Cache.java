@@ -31,8 +31,8 @@ import java.util.function.UnaryOperator;
  * An embedded cache: a complete cache node with a typed Java API. It can optionally listen on a TCP
  * port, so that Redis clients can access the same data. As in Redis, the data is divided into
  * numbered databases, and the object returned by {@link #start} uses database 0. This class is
- * thread-safe, and its reads and writes are linearizable. A read that finds its key normally runs
- * on the calling thread. Any other call blocks until the node's event loop has executed it.
+ * thread-safe, and its reads and writes are linearizable. A call runs on the calling thread, unless
+ * it has to wait for the disk or for another client.
  *
  * <pre>{@code
  * try (Cache<String, String> cache = Cache.start(CacheSettings.ofStrings())) {
@@ -43,7 +43,9 @@ import java.util.function.UnaryOperator;
  *
  * <p>If the node rejects a call, the method throws an {@link IllegalStateException} with the Redis
  * error message. If a write does not fit in the cache, the exception is a {@link
- * CacheFullException}. Calls after {@link #close} also throw an {@link IllegalStateException}.
+ * CacheFullException}. Calls after {@link #close} also throw an {@link IllegalStateException}. An
+ * {@link Error} in the middle of a command, such as a stack overflow, closes the cache, because its
+ * data may be inconsistent.
  *
  * <p>A time to live (TTL) must be positive. It is rounded down to whole milliseconds, with a
  * minimum of one millisecond and a maximum of one million years.
@@ -53,9 +55,9 @@ import java.util.function.UnaryOperator;
  * stored, but it is the first value to be evicted.
  *
  * <p>Each hit copies the value's bytes and decodes them, so callers cannot modify a cached value. A
- * hit waits while the cache is executing a command, such as a long script. Hits on the calling
- * thread count for eviction, for the hit statistics and for hot keys, but they are not counted as
- * commands and do not appear in the slow log.
+ * hit waits while the cache is executing a command, such as a long script. Hits count for eviction,
+ * for the hit statistics and for hot keys, but they are not counted as commands and do not appear
+ * in the slow log.
  */
 public final class Cache<K, V> implements KeyValueCache<K, V>, AutoCloseable {
 
@@ -103,13 +105,18 @@ public final class Cache<K, V> implements KeyValueCache<K, V>, AutoCloseable {
     this.node = node;
     this.database = database;
     this.deliveries = deliveries;
-    sharedClient = node.inside(database);
-    directReads = node.directReads();
-    singleFlight =
-        new SingleFlight<>(() -> node.inside(database), sharedClient, values, settings.loading());
     delivery =
         new EventDelivery<>(keys, values, settings.eventQueue(), database, node.clientMemory());
+    sharedClient = openClient();
+    directReads = node.direct().reads();
+    singleFlight =
+        new SingleFlight<>(
+            () -> node.inside(database), sharedClient, this::read, values, settings.loading());
     deliveries.add(delivery);
+  }
+
+  private Inside openClient() {
+    return node.direct().open(database, delivery::isBehind);
   }
 
   private static byte[] ascii(String word) {
@@ -180,10 +187,16 @@ public final class Cache<K, V> implements KeyValueCache<K, V>, AutoCloseable {
   /** Returns the value of a key, or an empty optional if the key does not exist. */
   @Override
   public Optional<V> get(K key) {
-    byte[] name = keys.encode(key);
+    return read(keys.encode(key));
+  }
+
+  private Optional<V> read(byte[] name) {
     Hit hit = directReads.read(database, name, Kind.VALUE);
-    return hit == null
-        ? value(execute(GET, name))
+    if (hit == null) {
+      return value(execute(GET, name));
+    }
+    return hit == DirectReads.MISS
+        ? Optional.empty()
         : Optional.ofNullable(values.decode(hit.value()));
   }
 
@@ -238,8 +251,7 @@ public final class Cache<K, V> implements KeyValueCache<K, V>, AutoCloseable {
   private V load(K key, Optional<Duration> ttl, Function<? super K, ? extends V> loader) {
     Lifetime lifetime = new Lifetime(ttl, Optional.empty());
     byte[] name = keys.encode(key);
-    Hit hit = directReads.read(database, name, Kind.VALUE);
-    V cached = hit == null ? null : values.decode(hit.value());
+    V cached = read(name).orElse(null);
     return cached == null ? singleFlight.load(name, lifetime, () -> loader.apply(key)) : cached;
   }
 
@@ -270,12 +282,15 @@ public final class Cache<K, V> implements KeyValueCache<K, V>, AutoCloseable {
   }
 
   private Arguments set(K key, V value, Optional<Duration> ttl, boolean ifAbsent) {
-    List<byte[]> arguments = new ArrayList<>(List.of(SET, keys.encode(key), values.encode(value)));
-    ttl.ifPresent(time -> arguments.addAll(List.of(PX, TtlArgument.ms(time))));
-    if (ifAbsent) {
-      arguments.add(NX);
+    byte[] name = keys.encode(key);
+    byte[] bytes = values.encode(value);
+    if (ttl.isEmpty()) {
+      return ifAbsent ? Arguments.of(SET, name, bytes, NX) : Arguments.of(SET, name, bytes);
     }
-    return Arguments.of(arguments.toArray(byte[][]::new));
+    byte[] ms = TtlArgument.ms(ttl.get());
+    return ifAbsent
+        ? Arguments.of(SET, name, bytes, PX, ms, NX)
+        : Arguments.of(SET, name, bytes, PX, ms);
   }
 
   /**
@@ -300,7 +315,7 @@ public final class Cache<K, V> implements KeyValueCache<K, V>, AutoCloseable {
 
   private Optional<V> compute(K key, Optional<Duration> ttl, UnaryOperator<Optional<V>> change) {
     byte[] name = keys.encode(key);
-    try (Inside client = node.inside(database)) {
+    try (Inside client = openClient()) {
       while (true) {
         Arguments watch = Arguments.of(ascii("WATCH"), name);
         Optional<V> next =
@@ -402,7 +417,7 @@ public final class Cache<K, V> implements KeyValueCache<K, V>, AutoCloseable {
     List<Arguments> requests = new ArrayList<>(List.of(Arguments.of(ascii("MULTI"))));
     all.forEach((key, value) -> requests.add(set(key, value, Optional.of(ttl), false)));
     requests.add(Arguments.of(ascii("EXEC")));
-    try (Inside client = node.inside(database)) {
+    try (Inside client = openClient()) {
       ReplyReader.isNull(Futures.join(client.ask(requests.toArray(Arguments[]::new))));
     }
   }
@@ -435,7 +450,6 @@ public final class Cache<K, V> implements KeyValueCache<K, V>, AutoCloseable {
   public Subscription listen(Consumer<CacheEvent<K, V>> listener) {
     node.listen((changed, change, key, value) ->
         deliveries.forEach(each -> each.changed(changed, change, key, value)));
-    size(); // Wait for any command to complete, so that the listener is known to be installed.
     return delivery.add(listener);
   }
 

@@ -14,7 +14,6 @@ import dev.trimaran.cache.core.server.ServerFigures;
 import dev.trimaran.cache.node.cluster.ClusterSetup;
 import dev.trimaran.cache.node.cluster.RefusedByClusterException;
 import dev.trimaran.cache.node.cluster.RingStatus;
-import dev.trimaran.cache.node.execution.DirectReads;
 import dev.trimaran.cache.node.execution.Inside;
 import dev.trimaran.cache.node.listener.CacheListener;
 import dev.trimaran.cache.node.listener.ClientLimits;
@@ -22,6 +21,7 @@ import dev.trimaran.cache.node.listener.HeapShare;
 import dev.trimaran.cache.node.listener.Transport;
 import dev.trimaran.cache.node.model.CacheConfig;
 import dev.trimaran.cache.node.model.CacheStats;
+import dev.trimaran.cache.node.shell.DirectCommands;
 import dev.trimaran.cache.node.shell.EngineLoop;
 import dev.trimaran.cache.node.shell.TcpBusPort;
 import dev.trimaran.io.tls.TlsAcceptor;
@@ -72,7 +72,7 @@ public final class CacheNode implements AutoCloseable {
   private final EngineLoop execution;
   private final CacheListener listener;
   private final MemoryPool clientMemory;
-  private final @Nullable DirectReads directReads;
+  private final @Nullable DirectCommands direct;
   private final List<InetSocketAddress> addresses = new ArrayList<>();
   private final CompletableFuture<Void> stopped = new CompletableFuture<>();
 
@@ -115,7 +115,7 @@ public final class CacheNode implements AutoCloseable {
                   context,
                   setup,
                   receiver -> new TcpBusPort(loop, transport, setup, receiver, encryption.bus()));
-      directReads = embedded ? execution.shareStore() : null;
+      direct = embedded ? execution.share() : null;
     } catch (RuntimeException | Error e) {
       stopLoop(loop);
       throw e;
@@ -291,9 +291,13 @@ public final class CacheNode implements AutoCloseable {
     void run() throws IOException;
   }
 
+  private void execute(Runnable task) {
+    loop.execute(() -> execution.exclusively(task));
+  }
+
   private void onLoop(Work work) throws IOException {
     CompletableFuture<Void> done = new CompletableFuture<>();
-    loop.execute(() -> {
+    execute(() -> {
       try {
         work.run();
         done.complete(null);
@@ -342,14 +346,17 @@ public final class CacheNode implements AutoCloseable {
     return clientMemory;
   }
 
-  /** Returns the path by which an embedded node serves hits on the caller's thread. */
-  DirectReads directReads() {
-    return Objects.requireNonNull(directReads, "only an embedded node supports direct reads");
+  /** Returns the path by which an embedded node serves calls on the caller's thread. */
+  DirectCommands direct() {
+    return Objects.requireNonNull(direct, "only an embedded node supports direct calls");
   }
 
-  /** Sets the listener for key changes. It is called on the event loop and must not block. */
+  /** Sets the listener for key changes. It is called within the command, and must not block. */
   public void listen(KeyListener listener) {
-    execution.listen(listener);
+    CompletableFuture<Void> installed = execution.listen(listener);
+    if (direct != null) {
+      installed.join(); // The caller's next command would otherwise overtake the event loop.
+    }
   }
 
   /**
@@ -471,7 +478,8 @@ public final class CacheNode implements AutoCloseable {
       listener.close();
     }
     CountDownLatch persisted = new CountDownLatch(1);
-    loop.execute(() -> execution.close(clean, persisted::countDown));
+    execute(() ->
+        execution.close(clean && (direct == null || direct.isConsistent()), persisted::countDown));
     try {
       while (!persisted.await(STOP_SECONDS, TimeUnit.SECONDS)) {
         if (!execution.isSaving()) {

@@ -17,10 +17,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Delivers cache changes to listeners, in order, on a dedicated thread. The cache's event loop
- * passes the changes to that thread through a bounded queue, so the event loop never waits for a
- * listener. While the queue is full, changes are dropped and counted. Once there is room again, the
- * listeners receive the count as a {@link CacheEvent.Lost} event.
+ * Delivers cache changes to listeners, in order, on a dedicated thread. Commands pass the changes
+ * to that thread through a bounded queue, so a command never waits for a listener. While the queue
+ * is full, changes are dropped and counted. Once there is room again, the listeners receive the
+ * count as a {@link CacheEvent.Lost} event.
  */
 final class EventDelivery<K, V> implements KeyListener {
 
@@ -29,10 +29,13 @@ final class EventDelivery<K, V> implements KeyListener {
   /** The size at which one queue is full, regardless of its length: an eighth of the heap. */
   private static final long MAX_QUEUED_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
+  /** The listeners are behind when this fraction of the queue is in use. */
+  private static final int BEHIND_DIVISOR = 16;
+
   /** The memory of the objects of a queued change. */
   private static final long ENTRY_BYTES = 100;
 
-  /** An undecoded change, as reported by the event loop. */
+  /** An undecoded change, as reported by a command. */
   private record RawChange(KeyChange change, byte[] key, byte @Nullable [] value) {
     long bytes() {
       return ENTRY_BYTES
@@ -66,6 +69,7 @@ final class EventDelivery<K, V> implements KeyListener {
   /** The number of changes dropped since the last queued entry. */
   private long lost;
 
+  private volatile boolean behind;
   private boolean closed;
   private @Nullable Thread thread;
 
@@ -114,7 +118,21 @@ final class EventDelivery<K, V> implements KeyListener {
       enqueueLostCount();
       queue.add(new QueueEntry(subscriptions, raw, 0));
       queuedBytes += bytes;
+      updateBehind();
       lock.notify();
+    }
+  }
+
+  /** Returns whether writers must slow down, because they could fill the queue in milliseconds. */
+  boolean isBehind() {
+    return behind;
+  }
+
+  private void updateBehind() {
+    boolean isLong =
+        queue.size() > capacity / BEHIND_DIVISOR || queuedBytes > MAX_QUEUED_BYTES / BEHIND_DIVISOR;
+    if (behind != isLong) {
+      behind = isLong;
     }
   }
 
@@ -157,6 +175,7 @@ final class EventDelivery<K, V> implements KeyListener {
         queuedBytes -= raw.bytes();
         pool.release(raw.bytes());
       }
+      updateBehind();
       return next;
     }
   }

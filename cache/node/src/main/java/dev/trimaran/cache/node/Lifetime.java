@@ -2,9 +2,8 @@ package dev.trimaran.cache.node;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.trimaran.cache.core.model.Arguments;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -12,9 +11,13 @@ import java.util.Optional;
  *
  * @param ttl the time until the value expires, if any
  * @param softTtl the time until the value becomes stale, if any. Reads still return a stale value,
- *     but the first such read starts a reload
+ *     but the first such read starts a reload. It requires a TTL
  */
 record Lifetime(Optional<Duration> ttl, Optional<Duration> softTtl) {
+
+  private static final byte[] SETLEASE = "SETLEASE".getBytes(US_ASCII);
+  private static final byte[] PX = "PX".getBytes(US_ASCII);
+  private static final byte[] SOFT = "SOFT".getBytes(US_ASCII);
 
   /** Validates the durations, so that an invalid one is rejected before the loader runs. */
   Lifetime {
@@ -26,12 +29,14 @@ record Lifetime(Optional<Duration> ttl, Optional<Duration> softTtl) {
     return new Lifetime(Optional.of(ttl), Optional.of(softTtl));
   }
 
-  /** Returns these settings as options for {@code SETLEASE}. */
-  List<byte[]> options() {
-    List<byte[]> arguments = new ArrayList<>();
-    ttl.ifPresent(time -> arguments.addAll(List.of("PX".getBytes(US_ASCII), TtlArgument.ms(time))));
-    softTtl.ifPresent(
-        time -> arguments.addAll(List.of("SOFT".getBytes(US_ASCII), TtlArgument.ms(time))));
-    return arguments;
+  /** Returns the request that stores a value with these settings. */
+  Arguments setLease(byte[] key, byte[] token, byte[] value) {
+    if (ttl.isEmpty()) {
+      return Arguments.of(SETLEASE, key, token, value);
+    }
+    byte[] ms = TtlArgument.ms(ttl.get());
+    return softTtl.isEmpty()
+        ? Arguments.of(SETLEASE, key, token, value, PX, ms)
+        : Arguments.of(SETLEASE, key, token, value, PX, ms, SOFT, TtlArgument.ms(softTtl.get()));
   }
 }

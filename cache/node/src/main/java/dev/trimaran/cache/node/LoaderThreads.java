@@ -15,8 +15,18 @@ import java.util.function.Supplier;
  */
 final class LoaderThreads {
 
+  private static final int MAX_SHALLOW_DEPTH = 16;
+
+  /** The number of loaders on a thread's stack. An array keeps no class loader alive. */
+  private static final ThreadLocal<int[]> DEPTH = ThreadLocal.withInitial(() -> new int[1]);
+
   private final Map<ByteBuffer, Thread> loaders = new HashMap<>();
   private final Map<Thread, ByteBuffer> waiting = new HashMap<>();
+
+  /** Returns whether the current thread is inside many loaders, of any caches. */
+  static boolean isDeeplyNested() {
+    return DEPTH.get()[0] > MAX_SHALLOW_DEPTH;
+  }
 
   /** Runs the loader of a key. */
   <T> T load(byte[] key, Supplier<T> loader) {
@@ -24,9 +34,12 @@ final class LoaderThreads {
     synchronized (this) {
       loaders.put(name, Thread.currentThread());
     }
+    int[] depth = DEPTH.get();
+    depth[0]++;
     try {
       return loader.get();
     } finally {
+      depth[0]--;
       synchronized (this) {
         loaders.remove(name);
       }

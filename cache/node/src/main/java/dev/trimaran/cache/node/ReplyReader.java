@@ -12,9 +12,8 @@ final class ReplyReader {
 
   private ReplyReader() {}
 
-  static String simple(byte[] reply) {
+  static void simple(byte[] reply) {
     expect(reply, '+');
-    return ReplyBytes.line(reply);
   }
 
   static long integer(byte[] reply) {

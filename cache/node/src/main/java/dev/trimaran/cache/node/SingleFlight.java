@@ -6,12 +6,12 @@ import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.node.execution.Inside;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,7 +32,6 @@ final class SingleFlight<V> {
 
   private static final Logger LOG = LoggerFactory.getLogger(SingleFlight.class);
   private static final byte[] GETLEASE = "GETLEASE".getBytes(US_ASCII);
-  private static final byte[] SETLEASE = "SETLEASE".getBytes(US_ASCII);
   private static final byte[] DELLEASE = "DELLEASE".getBytes(US_ASCII);
   private static final byte[] WAIT = "WAIT".getBytes(US_ASCII);
   private static final byte[] NO_TIMEOUT = "0".getBytes(US_ASCII);
@@ -48,6 +47,8 @@ final class SingleFlight<V> {
 
   private final Supplier<Inside> clients;
   private final Inside shared;
+  private final Inside onLoop;
+  private final Function<byte[], Optional<V>> reader;
   private final Codec<V> codec;
   private final byte[] leaseMs;
   private final LoaderThreads loading = new LoaderThreads();
@@ -57,29 +58,34 @@ final class SingleFlight<V> {
   /**
    * Creates the coalescer.
    *
-   * @param clients opens a dedicated client for blocking requests
+   * @param clients opens a client whose requests run on the event loop, and may block
    * @param shared the client for requests that do not block
+   * @param reader returns the cached value of a key
    */
-  SingleFlight(Supplier<Inside> clients, Inside shared, Codec<V> codec, Duration lease) {
+  SingleFlight(
+      Supplier<Inside> clients,
+      Inside shared,
+      Function<byte[], Optional<V>> reader,
+      Codec<V> codec,
+      Duration lease) {
     this.clients = clients;
     this.shared = shared;
+    onLoop = clients.get();
+    this.reader = reader;
     this.codec = codec;
     leaseMs = TtlArgument.ms(lease);
   }
 
-  /** Returns the value of a key, loading it if it is missing. */
+  /** Returns the value of a key that the caller has just found to be missing. */
   V load(byte[] key, Lifetime lifetime, Supplier<V> loader) {
     while (true) {
-      Optional<V> cached = get(key);
-      if (cached.isPresent()) {
-        return cached.get();
-      }
       CompletableFuture<Optional<V>> flight = new CompletableFuture<>();
       CompletableFuture<Optional<V>> running = inFlight.putIfAbsent(ByteBuffer.wrap(key), flight);
       if (running == null) {
         return loadAsLeader(key, lifetime, loader, flight);
       }
-      Optional<V> joined = loading.await(key, () -> Futures.join(running));
+      Optional<V> joined =
+          loading.await(key, () -> Futures.join(running)).or(() -> reader.apply(key));
       if (joined.isPresent()) {
         return joined.get();
       }
@@ -91,7 +97,7 @@ final class SingleFlight<V> {
    * is returned immediately and reloaded in the background.
    */
   V getOrRefresh(byte[] key, Lifetime lifetime, Supplier<V> loader) {
-    LeaseReply leaseReply = leaseReply(Arguments.of(GETLEASE, key, leaseMs), shared);
+    LeaseReply leaseReply = leaseReply(Arguments.of(GETLEASE, key, leaseMs), client());
     byte[] token = leaseReply.token();
     byte[] value = leaseReply.value();
     if (value != null) {
@@ -101,7 +107,7 @@ final class SingleFlight<V> {
       return codec.decode(value);
     }
     return token == null
-        ? load(key, lifetime, loader)
+        ? reader.apply(key).orElseGet(() -> load(key, lifetime, loader))
         : loadUnderLease(key, token, lifetime, loader, () -> {}).value();
   }
 
@@ -113,16 +119,30 @@ final class SingleFlight<V> {
     }
   }
 
-  private Optional<V> get(byte[] key) {
-    Arguments command = Arguments.of("GET".getBytes(US_ASCII), key);
-    return ReplyReader.bulk(Futures.join(shared.ask(command))).map(codec::decode);
+  /**
+   * Returns the client for requests that do not block. Recursive loaders can overflow the stack,
+   * which must not happen in the middle of a command.
+   */
+  private Inside client() {
+    return LoaderThreads.isDeeplyNested() ? onLoop : shared;
+  }
+
+  /** Returns a lease or a value. Waits while another client holds the lease. */
+  private LeaseReply awaitLease(byte[] key) {
+    LeaseReply reply = leaseReply(Arguments.of(GETLEASE, key, leaseMs), client());
+    if (reply.token() != null || reply.value() != null) {
+      return reply;
+    }
+    try (Inside client = clients.get()) {
+      Arguments command = Arguments.of(GETLEASE, key, leaseMs, WAIT, NO_TIMEOUT);
+      return loading.await(key, () -> leaseReply(command, client));
+    }
   }
 
   private V loadAsLeader(
       byte[] key, Lifetime lifetime, Supplier<V> loader, CompletableFuture<Optional<V>> flight) {
-    try (Inside client = clients.get()) {
-      Arguments command = Arguments.of(GETLEASE, key, leaseMs, WAIT, NO_TIMEOUT);
-      LeaseReply leaseReply = loading.await(key, () -> leaseReply(command, client));
+    try {
+      LeaseReply leaseReply = awaitLease(key);
       if (leaseReply.token() == null) {
         // Another client has stored a value. Do not pass it to the waiting threads: it may have
         // been replaced before their calls started. They read the key again instead.
@@ -164,11 +184,9 @@ final class SingleFlight<V> {
       V value =
           Objects.requireNonNull(loading.load(key, loader), "the loader must not return null");
       onLoaded.run();
-      List<byte[]> arguments = new ArrayList<>(List.of(SETLEASE, key, token, codec.encode(value)));
-      arguments.addAll(lifetime.options());
-      Arguments request = Arguments.of(arguments.toArray(byte[][]::new));
+      Arguments request = lifetime.setLease(key, token, codec.encode(value));
       try {
-        boolean stored = ReplyReader.integer(Futures.join(shared.ask(request))) == 1;
+        boolean stored = ReplyReader.integer(Futures.join(client().ask(request))) == 1;
         leaseReleased = true;
         return new Loaded<>(value, stored);
       } catch (CacheFullException e) {
@@ -177,7 +195,7 @@ final class SingleFlight<V> {
       }
     } finally {
       if (!leaseReleased) {
-        shared.ask(Arguments.of(DELLEASE, key, token));
+        client().ask(Arguments.of(DELLEASE, key, token));
       }
     }
   }

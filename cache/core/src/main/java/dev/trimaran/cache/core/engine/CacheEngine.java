@@ -203,6 +203,12 @@ public final class CacheEngine {
     return databases.frozen() || !observer.monitors.isEmpty();
   }
 
+  /** Counts calls of a command that the shell has answered itself, in less than a microsecond. */
+  public void countCalls(String command, long calls) {
+    dispatcher.find(Arguments.of(command)).stats().recordCalls(calls, 0);
+    observer.counters.countCommands(calls);
+  }
+
   /** Returns the number of changes to the data since startup. */
   public long changes() {
     return runner.changes();

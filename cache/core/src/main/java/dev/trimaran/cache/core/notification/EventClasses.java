@@ -63,7 +63,7 @@ public record EventClasses(boolean byKey, boolean byEvent, Set<KeyEvent> classes
   }
 
   /** Returns whether events of a class are published on any channel. */
-  boolean publishes(KeyEvent kind) {
+  public boolean publishes(KeyEvent kind) {
     return (byKey || byEvent) && classes.contains(kind);
   }
 

@@ -72,6 +72,11 @@ public final class StoreReader {
     }
   }
 
+  /** Adds the readers' misses to the statistics. Only the store's owner may call this method. */
+  public void countMisses(long count) {
+    state.misses += count;
+  }
+
   private int afterAccess(int stats, long nowMs, int random) {
     return AccessStats.afterAccess(stats, state.policy.ranking(), AccessStats.clock(nowMs), random);
   }

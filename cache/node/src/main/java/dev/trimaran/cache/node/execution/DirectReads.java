@@ -14,18 +14,18 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the hits of an embedded cache on the caller's thread, by reading the store under the
- * {@link StoreLock}. This class is thread-safe.
+ * Serves the hits and misses of an embedded cache without a command, so that readers run in
+ * parallel. This class is thread-safe.
  *
- * <p>A result of null does not mean that the key is missing. It means that the caller must send the
- * request to the event loop, which handles everything that has side effects: a miss publishes an
- * event, an expired key is removed, and a stale value needs a lease.
+ * <p>A result of null does not mean that the key is missing. It means that the caller must run the
+ * command, which handles everything that has side effects: an expired key is removed, a stale value
+ * needs a lease, and a miss may publish an event.
  */
 public final class DirectReads {
 
   /** The kinds of read, which correspond to {@code GET}, {@code GETLEASE} and {@code PTTL}. */
   public enum Kind {
-    /** Reads a string. */
+    /** Reads a string. Only this kind can return {@link #MISS}. */
     VALUE,
     /** Reads a string whose soft TTL has not passed. */
     FRESH_VALUE,
@@ -41,6 +41,9 @@ public final class DirectReads {
    */
   public record Hit(byte[] value, long ttlMs) {}
 
+  /** The result for a missing key. Compare it by identity. */
+  public static final Hit MISS = new Hit(new byte[0], -1);
+
   /**
    * Longer strings are copied under the read lock. An optimistic copy would often be wasted, and
    * must not allocate a huge array because of a length that was read during a change.
@@ -54,8 +57,10 @@ public final class DirectReads {
   private final HotKeys hotKeys;
   private final Clock clock;
   private final LongAdder hits = new LongAdder();
+  private final LongAdder misses = new LongAdder();
+  private long publishedMisses;
 
-  /** Serializes the readers that update {@link #hotKeys}. The read lock excludes the event loop. */
+  /** Serializes the readers that update {@link #hotKeys}. The read lock excludes commands. */
   private final ReentrantLock sampling = new ReentrantLock();
 
   /** Creates the reader of a store, and adds its hits to the store's statistics. */
@@ -66,27 +71,43 @@ public final class DirectReads {
     this.clock = clock;
   }
 
-  /** Reads a key. Returns null if the request must be sent to the event loop. */
+  /**
+   * Adds the misses since the last call to the store's statistics, and returns their number. Must
+   * be called in an exclusive section.
+   */
+  public long publishMisses() {
+    long count = misses.sum() - publishedMisses;
+    if (count > 0) {
+      publishedMisses += count;
+      store.countMisses(count);
+    }
+    return count;
+  }
+
+  /** Reads a key. Returns null if the caller must run the command. */
   public @Nullable Hit read(int database, byte[] key, Kind kind) {
     long random = ThreadLocalRandom.current().nextLong();
-    // The stamp precedes the clock, so the entry is unchanged at the moment that the time refers
-    // to.
     long stamp = lock.tryOptimisticRead();
     if (stamp != 0 && !isSampled(random)) {
       try {
-        long nowMs = clock.currentTimeMillis();
-        StoredValue found = find(database, key, kind, nowMs);
+        StoredValue found = find(database, key);
         if (found == null) {
-          if (lock.validate(stamp)) {
-            return null;
+          if (!answersMiss(kind)) {
+            return lock.validate(stamp) ? null : readLocked(database, key, kind, random);
           }
-        } else if (kind == Kind.TTL
-            || (found.length() <= MAX_OPTIMISTIC_BYTES
-                && !store.changesAccessStats(found, nowMs, (int) random))) {
-          Hit hit = hit(found, kind, nowMs);
           if (lock.validate(stamp)) {
-            hits.increment();
-            return hit;
+            misses.increment();
+            return MISS;
+          }
+        } else {
+          // The stamp covers the clock, so the entry is unchanged at the moment of this time.
+          long nowMs = clock.currentTimeMillis();
+          if (isHit(found, kind, nowMs) && !needsLock(found, kind, nowMs, random)) {
+            Hit hit = hit(found, kind, nowMs);
+            if (lock.validate(stamp)) {
+              hits.increment();
+              return hit;
+            }
           }
         }
       } catch (RuntimeException e) {
@@ -98,18 +119,32 @@ public final class DirectReads {
     return readLocked(database, key, kind, random);
   }
 
+  private boolean answersMiss(Kind kind) {
+    return kind == Kind.VALUE && lock.allowedReads() == StoreLock.Reads.HITS_AND_MISSES;
+  }
+
+  private boolean needsLock(StoredValue found, Kind kind, long nowMs, long random) {
+    return kind != Kind.TTL
+        && (found.length() > MAX_OPTIMISTIC_BYTES
+            || store.changesAccessStats(found, nowMs, (int) random));
+  }
+
   private @Nullable Hit readLocked(int database, byte[] key, Kind kind, long random) {
     long stamp = lock.readLock();
     try {
       long nowMs = clock.currentTimeMillis();
-      StoredValue found = find(database, key, kind, nowMs);
-      if (found == null) {
+      StoredValue found = find(database, key);
+      if (found == null && answersMiss(kind)) {
+        count(misses, database, key, nowMs, random);
+        return MISS;
+      }
+      if (found == null || !isHit(found, kind, nowMs)) {
         return null;
       }
       if (kind != Kind.TTL) {
         store.recordAccess(found, nowMs, (int) random);
       }
-      count(database, key, nowMs, random);
+      count(hits, database, key, nowMs, random);
       return hit(found, kind, nowMs);
     } finally {
       lock.unlockRead(stamp);
@@ -117,8 +152,8 @@ public final class DirectReads {
   }
 
   /**
-   * Reads several strings atomically. Returns null if the request must be sent to the event loop,
-   * for example because a key is missing.
+   * Reads several strings atomically. Returns null if the caller must run the command, for example
+   * because a key is missing.
    */
   public @Nullable List<byte[]> readAll(int database, List<byte[]> keys) {
     long stamp = lock.readLock();
@@ -126,8 +161,8 @@ public final class DirectReads {
       long nowMs = clock.currentTimeMillis();
       List<StoredValue> entries = new ArrayList<>(keys.size());
       for (byte[] key : keys) {
-        StoredValue found = find(database, key, Kind.VALUE, nowMs);
-        if (found == null) {
+        StoredValue found = find(database, key);
+        if (found == null || !isHit(found, Kind.VALUE, nowMs)) {
           return null;
         }
         entries.add(found);
@@ -136,7 +171,7 @@ public final class DirectReads {
       for (int i = 0; i < keys.size(); i++) {
         long random = ThreadLocalRandom.current().nextLong();
         store.recordAccess(entries.get(i), nowMs, (int) random);
-        count(database, keys.get(i), nowMs, random);
+        count(hits, database, keys.get(i), nowMs, random);
         values.add(copy(entries.get(i)));
       }
       return values;
@@ -145,14 +180,14 @@ public final class DirectReads {
     }
   }
 
-  private @Nullable StoredValue find(int database, byte[] key, Kind kind, long nowMs) {
-    StoredValue found = lock.isReadable() ? store.find(database, key) : null;
-    boolean isHit =
-        found != null
-            && !found.isExpired(nowMs)
-            && (kind == Kind.TTL || found.isString())
-            && !(kind == Kind.FRESH_VALUE && found.isStale(nowMs));
-    return isHit ? found : null;
+  private @Nullable StoredValue find(int database, byte[] key) {
+    return lock.allowedReads() == StoreLock.Reads.NONE ? null : store.find(database, key);
+  }
+
+  private static boolean isHit(StoredValue found, Kind kind, long nowMs) {
+    return !found.isExpired(nowMs)
+        && (kind == Kind.TTL || found.isString())
+        && !(kind == Kind.FRESH_VALUE && found.isStale(nowMs));
   }
 
   private static Hit hit(StoredValue found, Kind kind, long nowMs) {
@@ -171,9 +206,9 @@ public final class DirectReads {
     return interval > 0 && (random >>> 32) * interval >>> 32 == 0;
   }
 
-  /** Counts a hit under the read lock. A sample is dropped rather than delay the event loop. */
-  private void count(int database, byte[] key, long nowMs, long random) {
-    hits.increment();
+  /** Counts a read under the read lock. A sample is dropped rather than delay a writer. */
+  private void count(LongAdder counter, int database, byte[] key, long nowMs, long random) {
+    counter.increment();
     if (isSampled(random) && sampling.tryLock()) {
       try {
         hotKeys.record(database, key, nowMs);

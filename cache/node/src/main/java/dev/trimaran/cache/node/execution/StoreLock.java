@@ -1,17 +1,51 @@
 package dev.trimaran.cache.node.execution;
 
+import dev.trimaran.base.Checks;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.StampedLock;
-import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Separates the event loop's changes to the store from reads on other threads. The event loop holds
- * the write lock for one request at a time, so a transaction or script is atomic for readers. A
- * reader normally takes no lock: it reads optimistically, and then checks that the event loop has
- * not taken the write lock in the meantime.
+ * Shares an embedded cache between the event loop and the application's threads, the
+ * <em>callers</em>.
  *
- * <p>Until {@link #share} is called, the store has no readers, and locking does nothing.
+ * <ol>
+ *   <li>A thread holds the write lock for each request that it runs, so a transaction or script is
+ *       atomic for readers.
+ *   <li>A reader normally takes no lock. It reads optimistically, and then checks that no thread
+ *       has taken the write lock in the meantime.
+ *   <li>A command also writes to the log's buffers and to the replies of other clients. The event
+ *       loop therefore does all of its work in {@linkplain #exclusively exclusive sections}, which
+ *       keep out the commands of callers, but not readers.
+ *   <li>The event loop has priority. A caller that does not get the lock soon sends its request to
+ *       the event loop, whose queue is fair, so neither side starves.
+ * </ol>
+ *
+ * <p>Writers retry instead of joining the lock's queue. A virtual thread at the head of that queue
+ * would block all others for as long as it has no carrier thread.
+ *
+ * <p>Until {@link #share} is called, the store has no callers, and locking does nothing.
  */
 public final class StoreLock {
+
+  /** The reads that need no command. */
+  public enum Reads {
+    NONE,
+    HITS,
+    HITS_AND_MISSES
+  }
+
+  /** Decides what callers may do. */
+  public interface Sharing {
+    /** Called at the start of each exclusive section. */
+    void entered();
+
+    /** Returns whether callers may run commands. Called at the end of each exclusive section. */
+    boolean allowsCommands();
+
+    /** Called before the write lock is released. */
+    Reads allowedReads();
+  }
 
   /**
    * How often a thread retries before it parks. The lock is usually held for less than a
@@ -19,69 +53,155 @@ public final class StoreLock {
    */
   private static final int MAX_SPINS = 256;
 
-  private final StampedLock lock = new StampedLock();
-  private BooleanSupplier mayRead = () -> false;
-  private boolean shared;
+  private static final long PARK_NANOS = 20_000;
 
-  /** The number of nested {@link #lock} calls. Used only on the event loop. */
+  /** A caller parks twice before it gives up. */
+  private static final int MAX_CALLER_ATTEMPTS = 3 * MAX_SPINS;
+
+  private final StampedLock lock = new StampedLock();
+  private @Nullable Sharing sharing;
+
+  /** How often the holder of the write lock has taken it. */
   private int depth;
 
   private long writeStamp;
 
-  /** The result of {@code mayRead} at the last {@link #unlock}. Guarded by the lock. */
-  private boolean readable;
+  /** Guarded by the lock. */
+  private Reads allowedReads = Reads.NONE;
 
-  /** Holds back new readers, because {@link StampedLock} would let them starve the event loop. */
-  private volatile boolean writerWaiting;
+  private volatile boolean allowsCommands;
 
   /**
-   * Lets other threads read the store. Must be called before the event loop uses the lock.
-   *
-   * @param condition evaluated on the event loop after each change. While it is false, readers must
-   *     send their requests to the event loop
+   * Whether the event loop is in an exclusive section. The event loop sets this flag and then
+   * checks the lock, and a caller takes the lock and then checks this flag, so one always sees the
+   * other.
    */
-  public void share(BooleanSupplier condition) {
-    mayRead = condition;
-    shared = true;
+  private volatile boolean exclusive;
+
+  /** Holds back new readers, because {@link StampedLock} would let them starve a writer. */
+  private volatile boolean writerWaiting;
+
+  /** Lets callers use the store. Must be called before the event loop uses the lock. */
+  public void share(Sharing rules) {
+    sharing = rules;
   }
 
-  /** Takes the write lock, which is reentrant. Must be called on the event loop. */
-  public void lock() {
-    if (shared && depth++ == 0) {
-      long stamp = lock.tryWriteLock();
-      writeStamp = stamp != 0 ? stamp : awaitWriteLock();
+  public boolean isShared() {
+    return sharing != null;
+  }
+
+  /** Runs work of the event loop while no caller runs a command. Calls may be nested. */
+  public void exclusively(Runnable work) {
+    Sharing rules = sharing;
+    if (rules == null || exclusive) {
+      work.run();
+      return;
+    }
+    exclusive = true;
+    try {
+      for (int attempt = 1; lock.isWriteLocked(); attempt++) {
+        pause(attempt);
+      }
+      rules.entered();
+      work.run();
+    } finally {
+      allowsCommands = rules.allowsCommands();
+      exclusive = false;
     }
   }
 
-  private long awaitWriteLock() {
-    writerWaiting = true;
-    for (int i = 0; i < MAX_SPINS && lock.isReadLocked(); i++) {
+  /** Takes the write lock, which is reentrant. Must be called in an exclusive section. */
+  public void lock() {
+    if (sharing == null) {
+      return;
+    }
+    Checks.that(exclusive, "the event loop must be in an exclusive section");
+    if (depth == 0) {
+      long stamp = tryWriteLock();
+      for (int attempt = 1; stamp == 0; attempt++) {
+        pause(attempt);
+        stamp = tryWriteLock();
+      }
+      writeStamp = stamp;
+    }
+    depth++;
+  }
+
+  /** Takes the write lock for a caller. Returns false if the event loop must run its request. */
+  public boolean tryLockAsCaller() {
+    for (int attempt = 1; attempt < MAX_CALLER_ATTEMPTS && allowsCommands; attempt++) {
+      long stamp = exclusive ? 0 : tryWriteLock();
+      if (stamp != 0) {
+        if (!exclusive && allowsCommands) {
+          writeStamp = stamp;
+          depth = 1;
+          return true;
+        }
+        lock.unlockWrite(stamp);
+      }
+      pause(attempt);
+    }
+    writerWaiting = false;
+    return false;
+  }
+
+  private long tryWriteLock() {
+    long stamp = lock.tryWriteLock();
+    boolean waitsForReaders = stamp == 0 && lock.isReadLocked();
+    if (writerWaiting != waitsForReaders) {
+      writerWaiting = waitsForReaders;
+    }
+    return stamp;
+  }
+
+  private static void pause(int attempt) {
+    if (attempt % MAX_SPINS == 0) {
+      LockSupport.parkNanos(PARK_NANOS);
+    } else {
       Thread.onSpinWait();
     }
-    long stamp = lock.writeLock();
-    writerWaiting = false;
-    return stamp;
   }
 
   /** Releases the write lock. */
   public void unlock() {
-    if (shared && --depth == 0) {
-      readable = mayRead.getAsBoolean();
-      lock.unlockWrite(writeStamp);
+    Sharing rules = sharing;
+    if (rules == null) {
+      return;
+    }
+    depth--;
+    if (depth == 0) {
+      try {
+        Reads reads = rules.allowedReads();
+        if (reads != allowedReads) {
+          allowedReads = reads;
+        }
+      } finally {
+        lock.unlockWrite(writeStamp);
+      }
     }
   }
 
-  /** Evaluates the condition of {@link #share} again. Must be called on the event loop. */
+  /** Runs a change under the write lock. Must be called in an exclusive section. */
+  public void locked(Runnable change) {
+    lock();
+    try {
+      change.run();
+    } finally {
+      unlock();
+    }
+  }
+
+  /** Evaluates {@link Sharing#allowedReads} again. Must be called in an exclusive section. */
   public void refresh() {
     lock();
     unlock();
   }
 
-  boolean isReadable() {
-    return readable;
+  Reads allowedReads() {
+    return allowedReads;
   }
 
-  /** Returns a stamp for {@link #validate}, or 0 if the event loop holds the write lock. */
+  /** Returns a stamp for {@link #validate}, or 0 if a thread holds the write lock. */
   long tryOptimisticRead() {
     return lock.tryOptimisticRead();
   }

@@ -202,14 +202,14 @@ public final class CacheListener {
    */
   public void close() {
     closePorts();
-    loop.submit(this::closeConnections).syncUninterruptibly();
+    loop.submit(exclusive(this::closeConnections)).syncUninterruptibly();
   }
 
   /** Like {@link #close}, but first {@linkplain #drainConnections drains} the connections. */
   public void closeGracefully() {
     closePorts();
     var done = new CompletableFuture<Void>();
-    loop.execute(() -> drainConnections(() -> done.complete(null)));
+    loop.execute(exclusive(() -> drainConnections(() -> done.complete(null))));
     loop.terminationFuture().addListener(unused -> done.complete(null));
     done.join();
   }
@@ -229,7 +229,7 @@ public final class CacheListener {
    */
   public void drainConnections(Runnable done) {
     onDrained = done;
-    loop.schedule(this::endDrain, DRAIN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    loop.schedule(exclusive(this::endDrain), DRAIN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     List.copyOf(connections).forEach(Connection::drain);
     catchUpSoon();
     if (connections.isEmpty()) {
@@ -315,6 +315,20 @@ public final class CacheListener {
     endDelaysIfRoom();
   }
 
+  /** Returns whether {@link #catchUp} would resume a connection. */
+  public boolean hasPendingWork() {
+    return !resumeQueue.isEmpty();
+  }
+
+  /** Returns whether output is queued because a socket is full. */
+  public boolean hasBacklog() {
+    return unsent.directBytes() > 0;
+  }
+
+  private Runnable exclusive(Runnable task) {
+    return commands.isShared() ? () -> commands.exclusively(task) : task;
+  }
+
   /** Pauses a connection whose request has added output while memory is tight. */
   void delay(Connection connection) {
     delayed.add(connection);
@@ -347,7 +361,7 @@ public final class CacheListener {
   void catchUpSoon() {
     if (!catchingUpSoon) {
       catchingUpSoon = true;
-      loop.execute(this::catchUpNow);
+      loop.execute(exclusive(this::catchUpNow));
     }
   }
 
@@ -409,6 +423,9 @@ public final class CacheListener {
     }
     if (tls != null) {
       TlsAcceptor.install(channel, tls, RESP, Tls.HANDSHAKE_TIMEOUT);
+    }
+    if (commands.isShared()) {
+      channel.pipeline().addLast(new ExclusiveEvents(commands));
     }
     channel
         .pipeline()
@@ -498,7 +515,7 @@ public final class CacheListener {
   }
 
   private void sweepLater() {
-    loop.schedule(this::sweep, SWEEP_SECONDS, TimeUnit.SECONDS);
+    loop.schedule(exclusive(this::sweep), SWEEP_SECONDS, TimeUnit.SECONDS);
   }
 
   private void sweep() {

@@ -8,6 +8,19 @@ import dev.trimaran.cache.core.model.Arguments;
  */
 public interface RequestHandler {
 
+  /** Returns whether other threads also run commands, which can write to any connection's reply. */
+  default boolean isShared() {
+    return false;
+  }
+
+  /**
+   * Runs work while no other thread runs a command. Every task, socket event or callback that uses
+   * a connection's buffers, or calls this handler, must pass through this method.
+   */
+  default void exclusively(Runnable work) {
+    work.run();
+  }
+
   /** Called when a client has connected. */
   void opened(Connection connection);
 

@@ -134,18 +134,21 @@ final class UnsentReplies {
     pendingBytes = size;
     total.pendingWrites++;
     total.directBytes += size;
-    write.addListener(done -> {
-      pendingBytes = 0;
-      total.pendingWrites--;
-      total.directBytes -= size;
-      if (done.isSuccess()) {
-        drain();
-        onProgress.run();
-      } else {
-        discard();
-        channel.close();
-      }
-    });
+    write.addListener(
+        done -> listener.commands().exclusively(() -> written(size, done.isSuccess())));
+  }
+
+  private void written(int size, boolean succeeded) {
+    pendingBytes = 0;
+    total.pendingWrites--;
+    total.directBytes -= size;
+    if (succeeded) {
+      drain();
+      onProgress.run();
+    } else {
+      discard();
+      channel.close();
+    }
   }
 
   private void countQueued(long bytes) {

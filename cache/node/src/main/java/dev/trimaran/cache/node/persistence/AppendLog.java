@@ -328,6 +328,11 @@ final class AppendLog {
     return isSettled();
   }
 
+  /** Returns whether requests are unwritten, and no running step will start their write. */
+  boolean canStartWrite() {
+    return !currentBatch.isEmpty() && steps.isIdle();
+  }
+
   /** Returns whether replies may be sent now. */
   boolean isSettled() {
     return isFull() || (policy == SyncPolicy.ALWAYS ? durable == appended : !buffers.isLogBehind());

@@ -21,7 +21,8 @@ import org.slf4j.LoggerFactory;
  * Persists the cache: writes the append-only log, writes snapshots in the background, and reads
  * both at startup. Each snapshot starts a new set of files, and the sequence number of that set is
  * called its <em>generation</em>. When the log is turned on, the data that already exists is saved
- * in a <em>base snapshot</em>. All methods must be called on the cache's event loop.
+ * in a <em>base snapshot</em>. This class is not thread-safe, and only the cache's event loop may
+ * start disk operations.
  */
 public final class Persistence {
 
@@ -238,6 +239,11 @@ public final class Persistence {
   /** Returns whether replies may be sent now. Unlike {@link #settle}, it starts no write. */
   public boolean isSettled() {
     return !log.isOpen() || log.isSettled();
+  }
+
+  /** Returns whether {@link #settle} would start writing to the log. */
+  public boolean canStartWrite() {
+    return log.isOpen() && log.canStartWrite();
   }
 
   /** Returns the number of requests appended so far. */

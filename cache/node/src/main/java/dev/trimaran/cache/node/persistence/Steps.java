@@ -73,9 +73,14 @@ final class Steps {
     return blockedByFullDisk != null;
   }
 
+  /** Returns whether {@link #runNext} can start a step. */
+  boolean isIdle() {
+    return running == null && !failed && !isFull();
+  }
+
   /** Starts the next step, unless a step is running. */
   void runNext() {
-    if (running != null || failed || isFull()) {
+    if (!isIdle()) {
       return;
     }
     if (waiting.isEmpty()) {

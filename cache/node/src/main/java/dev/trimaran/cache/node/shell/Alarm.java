@@ -16,7 +16,7 @@ final class Alarm {
   private final EventLoop loop;
   private final Runnable action;
   private @Nullable ScheduledFuture<?> pending;
-  private long pendingMs = NEVER;
+  private volatile long pendingMs = NEVER;
 
   Alarm(EventLoop loop, Runnable action) {
     this.loop = loop;
@@ -38,6 +38,11 @@ final class Alarm {
     }
     pendingMs = atMs;
     pending = loop.schedule(this::fire, Math.max(0, atMs - nowMs), TimeUnit.MILLISECONDS);
+  }
+
+  /** Returns whether {@link #wakeAt} would reschedule the timer. Thread-safe. */
+  boolean isLaterThan(long atMs) {
+    return atMs < pendingMs;
   }
 
   private void fire() {

@@ -2,6 +2,7 @@ package dev.trimaran.cache.node.shell;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.trimaran.cache.node.execution.StoreLock;
 import dev.trimaran.cache.node.listener.CacheListener;
 import dev.trimaran.cache.node.listener.Connection;
 import java.util.LinkedHashSet;
@@ -28,6 +29,7 @@ final class BusyScript implements Executor {
   private static final Logger LOG = LoggerFactory.getLogger(BusyScript.class);
 
   private final Executor loop;
+  private final StoreLock lock;
   private final Predicate<Connection> mustFreeze;
   private final Consumer<Throwable> onFailure;
   private final SequencedSet<Runnable> deferred = new LinkedHashSet<>();
@@ -44,8 +46,13 @@ final class BusyScript implements Executor {
    * @param onFailure receives any exception from a task; such an exception is a bug and stops the
    *     node
    */
-  BusyScript(Executor loop, Predicate<Connection> mustFreeze, Consumer<Throwable> onFailure) {
+  BusyScript(
+      Executor loop,
+      StoreLock lock,
+      Predicate<Connection> mustFreeze,
+      Consumer<Throwable> onFailure) {
     this.loop = loop;
+    this.lock = lock;
     this.mustFreeze = mustFreeze;
     this.onFailure = onFailure;
   }
@@ -77,7 +84,7 @@ final class BusyScript implements Executor {
       return;
     }
     try {
-      task.run();
+      lock.exclusively(task);
     } catch (RuntimeException | Error e) {
       onFailure.accept(e);
     }

@@ -41,7 +41,7 @@ import dev.trimaran.cache.node.persistence.PersistenceContext;
 import dev.trimaran.cache.node.persistence.WriteBuffers;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
-import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -160,7 +160,7 @@ public final class EngineLoop implements RequestHandler {
     saves = new Saves(shutdown, this::requester);
     heap = context.heap();
     interpreter = new LuaInterpreter(randomness, limits::mayAllocate);
-    script = new BusyScript(new LoopTasks(loop), this::mustFreeze, onFailure);
+    script = new BusyScript(new LoopTasks(loop), storeLock, this::mustFreeze, onFailure);
     logWaits = new LogWaits(loop, script, this::requester, () -> persistence);
     process =
         new CacheProcess(
@@ -268,26 +268,9 @@ public final class EngineLoop implements RequestHandler {
     loop.scheduleAtFixedRate(() -> runOrDefer(task), firstMs, everyMs, TimeUnit.MILLISECONDS);
   }
 
-  /**
-   * Returns whether a newly enabled append-only log is still waiting for a snapshot of the data
-   * that existed before the log. The log cannot be replayed without that snapshot.
-   *
-   * @throws IOException if the snapshot failed for another reason than a full disk
-   */
+  /** Returns whether a newly enabled append-only log still waits for its base snapshot. */
   public boolean isLogStarting() throws IOException {
-    Persistence active = persistence;
-    if (active == null || !active.durability().appendOnly() || !active.isSwitching()) {
-      return false;
-    }
-    if (!active.isSaving() && active.saved().failedMs() != 0) {
-      if (active.snapshotLackedSpace()) {
-        return false; // The node serves reads, and retries the snapshot.
-      }
-      throw new IOException(
-          "cannot start the append-only log because its base snapshot failed; see the previous log"
-              + " message for the reason");
-    }
-    return true;
+    return DiskStates.isLogStarting(persistence);
   }
 
   /** Replays the stored requests without a memory limit. The first tick evicts any excess. */
@@ -302,7 +285,7 @@ public final class EngineLoop implements RequestHandler {
   @Override
   public void opened(Connection connection) {
     if (!script.isBusy()) {
-      locked(() -> engine.databases().now(clock.currentTimeMillis()));
+      storeLock.locked(() -> engine.databases().now(clock.currentTimeMillis()));
     }
     Outbox outbox = new ConnectionOutbox(connection, this::isWaiting);
     connection.attach(role.open(connection, outbox));
@@ -326,15 +309,6 @@ public final class EngineLoop implements RequestHandler {
 
   private boolean isWaiting(Connection connection) {
     return saves.isWaiting(connection) || logWaits.isWaiting(connection);
-  }
-
-  private void locked(Runnable change) {
-    storeLock.lock();
-    try {
-      change.run();
-    } finally {
-      storeLock.unlock();
-    }
   }
 
   @Override
@@ -416,19 +390,40 @@ public final class EngineLoop implements RequestHandler {
     return new Inside(client::ask, client::close);
   }
 
-  /**
-   * Lets other threads read the store of a standalone node. Must be called at most once, before
-   * {@link #start}.
-   */
-  public DirectReads shareStore() {
-    Checks.argument(role instanceof Standalone, "a cluster node does not support direct reads");
-    storeLock.share(this::allowsDirectReads);
-    return new DirectReads(storeLock, store, engine.hotKeys(), clock);
+  /** Lets other threads use a standalone node. Call this at most once, before {@link #start}. */
+  public DirectCommands share() {
+    Checks.argument(role instanceof Standalone, "a cluster node cannot be embedded");
+    var reads = new DirectReads(storeLock, store, engine.hotKeys(), clock);
+    var direct =
+        new DirectCommands(this, inProcess, storeLock, reads, script, durabilityQueue, onFailure);
+    storeLock.share(direct);
+    return direct;
   }
 
-  /** Returns whether the event loop would answer a read at once, and without reporting it. */
-  private boolean allowsDirectReads() {
-    return !closed && !engine.interceptsReads() && (persistence == null || persistence.isSettled());
+  @Override
+  public boolean isShared() {
+    return storeLock.isShared();
+  }
+
+  @Override
+  public void exclusively(Runnable work) {
+    storeLock.exclusively(work);
+  }
+
+  @Nullable Persistence persistence() {
+    return persistence;
+  }
+
+  @Nullable CacheListener listener() {
+    return listener;
+  }
+
+  boolean isClosed() {
+    return closed;
+  }
+
+  boolean needsEarlierAlarm() {
+    return alarm.isLaterThan(deadline());
   }
 
   /** Returns the current time, which applies to the next burst of in-process requests. */
@@ -456,24 +451,17 @@ public final class EngineLoop implements RequestHandler {
     }
   }
 
-  /**
-   * Called after the cluster node has processed messages, which may have produced replies or added
-   * keys with a TTL.
-   */
-  private void flushed() {
+  /** Called after cluster messages or callers' commands, which may add replies or TTLs. */
+  void flushed() {
     if (!process.isReplaying()) {
       settle();
       alarm.wakeAt(deadline(), clock.currentTimeMillis());
     }
   }
 
-  /** Sets the listener for key changes, which is called on the event loop. */
-  public void listen(KeyListener sink) {
-    try {
-      loop.execute(() -> runOrDefer(() -> engine.keyChanges().listener(sink)));
-    } catch (RejectedExecutionException e) {
-      throw new IllegalStateException("the cache is closed", e);
-    }
+  /** Sets the listener for key changes. The future completes when the listener is installed. */
+  public CompletableFuture<Void> listen(KeyListener sink) {
+    return inProcess.listen(sink);
   }
 
   private long deadline() {
@@ -484,7 +472,7 @@ public final class EngineLoop implements RequestHandler {
   private void tick() {
     runOrDefer(() -> {
       nowMs = clock.currentTimeMillis();
-      locked(() -> engine.tick(nowMs));
+      storeLock.locked(() -> engine.tick(nowMs));
       role.changed();
       settle();
       alarm.wakeAt(deadline(), nowMs);

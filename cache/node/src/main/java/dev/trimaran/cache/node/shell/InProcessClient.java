@@ -17,23 +17,21 @@ import org.jspecify.annotations.Nullable;
  */
 final class InProcessClient {
 
-  /**
-   * The requests of one call to {@link #ask}, and the future for the reply. Used only on the event
-   * loop.
-   */
+  /** A call that waits on the event loop, and the future for its reply. */
+  record Queued(Exchange exchange, CompletableFuture<byte[]> future) {}
+
+  /** The requests of one call. */
   static final class Exchange {
-    final CompletableFuture<byte[]> future;
-    private final List<Arguments> requests;
+    private final Arguments[] requests;
     private int taken;
     private byte @Nullable [] firstError;
 
-    Exchange(List<Arguments> requests, CompletableFuture<byte[]> future) {
+    Exchange(Arguments[] requests) {
       this.requests = requests;
-      this.future = future;
     }
 
     boolean hasRequest() {
-      return taken < requests.size();
+      return taken < requests.length;
     }
 
     /** Returns the next request and clears the reply to the previous request. */
@@ -42,7 +40,7 @@ final class InProcessClient {
         firstError = bytes(reply);
       }
       reply.clear();
-      return requests.get(taken++);
+      return requests[taken++];
     }
 
     /**
@@ -74,9 +72,9 @@ final class InProcessClient {
   final LocalOutbox outbox = new LocalOutbox();
 
   /** The queued calls. The first is running or blocked, and the others wait for it. */
-  private final ArrayDeque<Exchange> exchanges = new ArrayDeque<>(1);
+  private final ArrayDeque<Queued> exchanges = new ArrayDeque<>(1);
 
-  /** The engine's state for this client. It is created on the event loop by the first request. */
+  /** The engine's state for this client. It is created by the first request. */
   @Nullable Client client;
 
   InProcessClient(InProcessClients execution, int database) {
@@ -94,21 +92,21 @@ final class InProcessClient {
 
   /** Queues an exchange. Returns whether it is the only one and can therefore run now. */
   boolean enqueue(List<Arguments> requests, CompletableFuture<byte[]> future) {
-    exchanges.add(new Exchange(requests, future));
+    exchanges.add(new Queued(new Exchange(requests.toArray(Arguments[]::new)), future));
     return exchanges.size() == 1;
   }
 
-  @Nullable Exchange current() {
+  @Nullable Queued current() {
     return exchanges.peek();
   }
 
   /** Removes the current exchange, and returns the next. */
-  @Nullable Exchange advance() {
+  @Nullable Queued advance() {
     exchanges.remove();
     return current();
   }
 
-  /** Returns the engine's client, opening it on first use. Must be called on the event loop. */
+  /** Returns the engine's client, opening it on first use. */
   Client client(CacheEngine engine) {
     Client opened = client;
     if (opened == null) {

@@ -3,6 +3,7 @@ package dev.trimaran.cache.node.shell;
 import dev.trimaran.cache.core.engine.CacheEngine;
 import dev.trimaran.cache.core.engine.Client;
 import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.notification.KeyListener;
 import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.node.execution.StoreLock;
 import java.util.HashSet;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 
 /** Runs the requests of all {@link InProcessClient}s of a node on the event loop. */
 final class InProcessClients {
@@ -41,6 +43,29 @@ final class InProcessClients {
     return commands;
   }
 
+  /** Counts requests that were executed on the threads of callers. */
+  void countCommands(long count) {
+    commands += count;
+  }
+
+  boolean isClosed() {
+    return closed;
+  }
+
+  /** Sets the listener for key changes. May be called from any thread. */
+  CompletableFuture<Void> listen(KeyListener sink) {
+    CompletableFuture<Void> installed = new CompletableFuture<>();
+    try {
+      submit(() -> {
+        engine.keyChanges().listener(sink);
+        installed.complete(null);
+      });
+    } catch (RejectedExecutionException e) {
+      throw new IllegalStateException("the cache is closed", e);
+    }
+    return installed;
+  }
+
   /** Submits requests, and returns the reply to the last one. May be called from any thread. */
   CompletableFuture<byte[]> ask(InProcessClient requester, List<Arguments> requests) {
     CompletableFuture<byte[]> future = new CompletableFuture<>();
@@ -69,24 +94,24 @@ final class InProcessClients {
     long nowMs = execution.readClock();
     Client client = requester.client(engine);
     Reply reply = requester.outbox.reply();
-    for (InProcessClient.Exchange next = requester.current();
+    for (InProcessClient.Queued next = requester.current();
         next != null;
         next = requester.advance()) {
       storeLock.lock();
       try {
-        while (!client.isBlocked() && next.hasRequest()) {
+        while (!client.isBlocked() && next.exchange().hasRequest()) {
           commands++;
-          engine.request(client, next.take(reply), reply, nowMs);
+          engine.request(client, next.exchange().take(reply), reply, nowMs);
         }
       } finally {
         storeLock.unlock();
       }
       if (client.isBlocked()) {
-        blocked.add(next.future);
+        blocked.add(next.future());
         requester.outbox.onUnblocked(() -> submit(() -> proceed(requester)));
         break;
       }
-      complete(next.future, next.result(reply));
+      complete(next.future(), next.exchange().result(reply));
     }
     execution.endInProcessBurst();
   }

@@ -27,6 +27,10 @@ public final class Counters {
     commands++;
   }
 
+  public void countCommands(long count) {
+    commands += count;
+  }
+
   /** Counts an error reply under its error code, which is the first word of the text. */
   public void countError(String text) {
     errorCount++;

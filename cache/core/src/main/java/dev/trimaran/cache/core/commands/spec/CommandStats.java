@@ -17,12 +17,17 @@ public final class CommandStats {
 
   /** Records one execution and its duration. */
   public void recordCall(long durationNanos) {
-    calls++;
-    nanos += durationNanos;
+    recordCalls(1, durationNanos);
+  }
+
+  /** Records several executions of the same duration. */
+  public void recordCalls(long count, long durationNanos) {
+    calls += count;
+    nanos += count * durationNanos;
     if (buckets.length == 0) {
       buckets = new long[LatencyBuckets.COUNT];
     }
-    buckets[LatencyBuckets.index(durationNanos / 1000)]++;
+    buckets[LatencyBuckets.index(durationNanos / 1000)] += count;
   }
 
   /**
