@@ -127,14 +127,17 @@ public final class Decoder {
   /** Reads a length-prefixed UTF-8 string. */
   public String string() throws DecodeException {
     int offset = frame.position();
-    ByteBuffer text = bytes();
-    byte[] copy = new byte[text.remaining()];
-    text.get(text.position(), copy);
+    int length = count(1);
+    if (length == 0) {
+      return "";
+    }
+    byte[] copy = new byte[length];
+    frame.get(copy);
     if (isAscii(copy)) {
       return new String(copy, ISO_8859_1); // ASCII is always valid UTF-8, so skip validation
     }
     try {
-      return UTF_8.newDecoder().decode(text).toString();
+      return UTF_8.newDecoder().decode(ByteBuffer.wrap(copy)).toString();
     } catch (CharacterCodingException e) {
       throw new DecodeException("string is not valid UTF-8", offset);
     }

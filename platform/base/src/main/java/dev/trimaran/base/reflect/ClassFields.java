@@ -72,6 +72,15 @@ public record ClassFields(List<Field> all, boolean isAccessible, Class<?> jdkBas
     }
   }
 
+  /** Reads all fields of an object. */
+  public @Nullable Object[] valuesOf(Object owner) {
+    @Nullable Object[] values = new Object[all.size()];
+    for (int i = 0; i < values.length; i++) {
+      values[i] = get(all.get(i), owner);
+    }
+    return values;
+  }
+
   /** Reads an accessible field. The owner of a static field is null. */
   public static @Nullable Object get(Field field, @Nullable Object owner) {
     try {

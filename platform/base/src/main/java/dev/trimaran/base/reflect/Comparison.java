@@ -105,12 +105,23 @@ public final class Comparison {
     if (verdict != Verdict.UNDECIDED || written == null || read == null) {
       return unless(verdict == Verdict.SAME, written, read);
     }
+    if (isEqualScalar(written, read)) {
+      return null;
+    }
     int before = assumed.size();
     Difference found = assumed.add(new Pair(written, read)) ? content(written, read) : null;
     while (found != null && assumed.size() > before) {
       assumed.removeLast();
     }
     return found;
+  }
+
+  /** The JDK's numbers, times and similar values cannot be part of a cycle, so need no pair. */
+  private static boolean isEqualScalar(Object written, Object read) {
+    return written.getClass() == read.getClass()
+        && ClassFields.isJdk(written.getClass())
+        && written instanceof Comparable
+        && written.equals(read);
   }
 
   private static @Nullable Difference unless(
