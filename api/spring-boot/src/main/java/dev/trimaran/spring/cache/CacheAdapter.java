@@ -480,6 +480,10 @@ public abstract class CacheAdapter extends AbstractValueAdaptingCache {
   /** Ends {@code compute} without a write, which would reset the TTL or cancel a load. */
   private static final class EntryChanged extends RuntimeException {
     private static final long serialVersionUID = 1;
+
+    EntryChanged() {
+      super(null, null, false, false);
+    }
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.trimaran.spring.cache;
 
 import dev.trimaran.base.codec.Utf8;
 import dev.trimaran.spring.graph.KeyFields;
+import dev.trimaran.spring.graph.KeyMemo;
 import java.util.AbstractMap.SimpleEntry;
 import java.util.Collection;
 import java.util.Currency;
@@ -17,6 +18,7 @@ import java.util.stream.Collectors;
  */
 final class ClusterKeys {
   private static final KeyText TEXT = new KeyText(ClusterKeys::otherType);
+  private static final KeyMemo REDUCED = new KeyMemo(ClusterKeys::reduce);
 
   private ClusterKeys() {}
 
@@ -32,7 +34,7 @@ final class ClusterKeys {
 
   private static String otherType(Object part) {
     return switch (part) {
-      case Record row -> TEXT.ofRecord(row, KeyFields.components(row));
+      case Record row -> REDUCED.textOf(row);
       case Set<?> set when KeyText.isStandard(set, () -> new HashSet<>(set)) -> "Set" + sorted(set);
       case Map<?, ?> map when KeyText.isStandard(map, () -> new HashMap<>(map)) ->
           "Map" + sorted(map.entrySet().stream().map(SimpleEntry::new).toList());
@@ -40,8 +42,14 @@ final class ClusterKeys {
           "Entry" + TEXT.of(entry.getKey()) + TEXT.of(entry.getValue());
       case Optional<?> optional -> "Optional" + TEXT.of(optional.orElse(null));
       case Currency currency -> "Currency" + TEXT.of(currency.getCurrencyCode());
-      default -> "Object" + TEXT.of(KeyFields.of(part));
+      default -> REDUCED.textOf(part);
     };
+  }
+
+  private static String reduce(Object part) {
+    return part instanceof Record row
+        ? TEXT.ofRecord(row, KeyFields.components(row))
+        : "Object" + TEXT.of(KeyFields.of(part));
   }
 
   private static String sorted(Collection<?> set) {

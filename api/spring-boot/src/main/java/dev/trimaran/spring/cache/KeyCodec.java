@@ -50,7 +50,11 @@ final class KeyCodec implements Codec<Object> {
 
   @Override
   public byte[] encode(Object key) {
-    return text.ofKey(key).getBytes(UTF_8);
+    return textOf(key).getBytes(UTF_8);
+  }
+
+  String textOf(Object key) {
+    return text.ofKey(key);
   }
 
   /**

@@ -103,6 +103,9 @@ final class KeyText {
   }
 
   String of(@Nullable Object key) {
+    if (key != null && isCommon(key)) {
+      return simple(key.getClass().getSimpleName(), key.toString());
+    }
     StringBuilder text = new StringBuilder();
     append(text, key);
     return text.toString();
@@ -111,18 +114,19 @@ final class KeyText {
   private void append(StringBuilder text, @Nullable Object part) {
     switch (part) {
       case null -> text.append('-');
+      case Object value when isCommon(value) -> text.append(of(value));
       case SimpleKey key
           when key.getClass() == SimpleKey.class || key.equals(new SimpleKey(arguments(key))) ->
           appendAll(text, "", arguments(key));
       case Enum<?> constant ->
-          appendText(text, constant.getDeclaringClass().getName(), constant.name());
+          text.append(simple(constant.getDeclaringClass().getName(), constant.name()));
       case Record row when PlainRecords.contains(row) ->
           appendAll(text, row.getClass().getName(), components(row));
       case List<?> list when isStandard(list, () -> new ArrayList<>(list)) ->
           appendAll(text, "List", list.toArray());
       case Object array when array.getClass().isArray() -> appendAll(text, "Array", array);
       case Object value when isSimpleType(value.getClass()) ->
-          appendText(text, value.getClass().getSimpleName(), value.toString());
+          text.append(simple(value.getClass().getSimpleName(), value.toString()));
       default -> text.append(otherTypes.apply(part));
     }
   }
@@ -140,13 +144,16 @@ final class KeyText {
     return SIMPLE_TYPES.contains(type) || type.getPackageName().equals("java.time");
   }
 
-  private static void appendText(StringBuilder text, String type, String value) {
-    if (Utf8.isWellFormed(checkSize(value))) {
-      text.append(type).append(value.length()).append(':').append(value);
-    } else {
-      // UTF-8 cannot represent an unpaired surrogate.
-      text.append(type).append(Arrays.toString(value.chars().toArray()));
-    }
+  /** Recognizes the most frequent simple types without a lookup. */
+  private static boolean isCommon(Object value) {
+    return value instanceof String || value instanceof Long || value instanceof Integer;
+  }
+
+  private static String simple(String type, String value) {
+    // UTF-8 cannot represent an unpaired surrogate.
+    return Utf8.isWellFormed(checkSize(value))
+        ? type + value.length() + ':' + value
+        : type + Arrays.toString(value.chars().toArray());
   }
 
   private void appendAll(StringBuilder text, String type, Object array) {
@@ -161,9 +168,7 @@ final class KeyText {
   }
 
   /** Reads the fields, because an accessor can mask or convert its component. */
-  static Object[] components(Record row) {
-    return ClassFields.of(row.getClass()).all().stream()
-        .map(field -> ClassFields.get(field, row))
-        .toArray();
+  static @Nullable Object[] components(Record row) {
+    return ClassFields.of(row.getClass()).valuesOf(row);
   }
 }

@@ -1,25 +1,60 @@
 package dev.trimaran.spring.cache;
 
+import dev.trimaran.base.reflect.ClassFields;
 import dev.trimaran.base.value.Codec;
 import dev.trimaran.spring.graph.GraphCodec;
 import dev.trimaran.spring.graph.UncacheableException;
+import java.io.Serializable;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
+import java.util.function.Supplier;
 
 /**
- * Encodes the values of the local cache. Java serialization is preferred, because it supports more
- * of the JDK's classes. The fields are copied instead if serialization fails or changes the value.
+ * Encodes the values of the local cache. Copying the fields is fastest, but Java serialization
+ * supports more of the JDK's classes. Each is the fallback of the other.
  */
-record LocalValues(ValueCodec serialization, GraphCodec graphs) implements Codec<Object> {
+final class LocalValues implements Codec<Object> {
   /** Precedes a graph. A serialization stream starts with 0xAC. */
   private static final byte GRAPH = 0;
 
-  LocalValues {
-    graphs = graphs.local();
+  /** Precedes a graph of which callers can share one copy. */
+  private static final byte IMMUTABLE_GRAPH = 1;
+
+  private final ValueCodec serialization;
+  private final GraphCodec graphs;
+  private final SharedCopies sharedCopies = new SharedCopies(this::decodeGraph);
+
+  LocalValues(ValueCodec serialization, GraphCodec graphs) {
+    this.serialization = serialization;
+    this.graphs = graphs.local();
   }
 
   @Override
   public byte[] encode(Object value) {
+    boolean maySerialize =
+        value instanceof Serializable
+            || value instanceof Record
+            || ClassFields.isJdk(value.getClass());
+    GraphCodec.Encoded graph;
+    try {
+      graph = maySerialize ? graphs.writeOrDecline(value) : graphs.write(value);
+    } catch (UncacheableException e) {
+      return serialize(
+          value,
+          () -> {
+            throw e;
+          });
+    }
+    return graph == null ? serialize(value, () -> graphs.write(value)) : entryOf(graph);
+  }
+
+  private static byte[] entryOf(GraphCodec.Encoded graph) {
+    byte[] entry = new byte[1 + graph.bytes().length];
+    entry[0] = graph.isImmutable() ? IMMUTABLE_GRAPH : GRAPH;
+    System.arraycopy(graph.bytes(), 0, entry, 1, graph.bytes().length);
+    return entry;
+  }
+
+  private byte[] serialize(Object value, Supplier<GraphCodec.Encoded> fallback) {
     byte[] serialized = null;
     try {
       byte[] bytes = serialization.encode(value);
@@ -32,8 +67,7 @@ record LocalValues(ValueCodec serialization, GraphCodec graphs) implements Codec
       // If the fields cannot be copied either, that failure names the field.
     }
     try {
-      byte[] graph = graphs.encode(value);
-      return ByteBuffer.allocate(1 + graph.length).put(GRAPH).put(graph).array();
+      return entryOf(fallback.get());
     } catch (UncacheableException e) {
       if (serialized == null || !worksWithoutTransients(value, serialized)) {
         throw e;
@@ -54,8 +88,14 @@ record LocalValues(ValueCodec serialization, GraphCodec graphs) implements Codec
 
   @Override
   public Object decode(byte[] bytes) {
-    return bytes[0] == GRAPH
-        ? graphs.decode(Arrays.copyOfRange(bytes, 1, bytes.length))
-        : serialization.decode(bytes);
+    return switch (bytes[0]) {
+      case GRAPH -> decodeGraph(bytes);
+      case IMMUTABLE_GRAPH -> sharedCopies.of(bytes);
+      default -> serialization.decode(bytes);
+    };
+  }
+
+  private Object decodeGraph(byte[] entry) {
+    return graphs.decode(ByteBuffer.wrap(entry, 1, entry.length - 1));
   }
 }

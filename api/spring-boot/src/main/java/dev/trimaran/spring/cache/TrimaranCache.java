@@ -2,7 +2,6 @@ package dev.trimaran.spring.cache;
 
 import static dev.trimaran.cache.node.Codec.bytes;
 import static dev.trimaran.cache.node.Codec.strings;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.base.codec.Reservations;
 import dev.trimaran.base.value.Codec;
@@ -18,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TrimaranCache extends CacheAdapter {
   private final Cache<Object, Object> cache;
-  private final Codec<Object> keys;
+  private final KeyCodec keys;
 
   /** Hides reservations from the native cache, which takes a decoded null for a miss. */
   private record NativeValues(Codec<Object> values) implements Codec<Object> {
@@ -38,7 +37,7 @@ public final class TrimaranCache extends CacheAdapter {
       String name,
       Cache<?, ?> node,
       int database,
-      Codec<Object> keys,
+      KeyCodec keys,
       Codec<Object> values,
       CachePolicy policy) {
     super(name, node.database(database, strings(), bytes()), values, policy);
@@ -48,7 +47,7 @@ public final class TrimaranCache extends CacheAdapter {
 
   @Override
   String text(Object key) {
-    return new String(keys.encode(key), UTF_8);
+    return keys.textOf(key);
   }
 
   @Override

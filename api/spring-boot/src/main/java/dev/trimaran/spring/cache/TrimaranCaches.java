@@ -19,7 +19,7 @@ public final class TrimaranCaches implements CacheManager, AutoCloseable {
   /** The maximum number of caches. */
   static final int MAX_CACHES = 256;
 
-  private final Codec<Object> keys = new KeyCodec();
+  private final KeyCodec keys = new KeyCodec();
   private final Codec<Object> values;
   private final Cache<Object, Object> node;
   private final CachePolicy policy;

@@ -3,9 +3,7 @@ package dev.trimaran.spring.cache;
 import dev.trimaran.base.value.Codec;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.ObjectStreamConstants;
 import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.serializer.DefaultDeserializer;
@@ -15,9 +13,6 @@ import org.springframework.core.serializer.DefaultDeserializer;
  * value.
  */
 final class ValueCodec implements Codec<Object> {
-
-  /** The length of the magic number and version that start a serialization stream. */
-  private static final int HEADER_BYTES = 4;
 
   private final DefaultDeserializer reader;
 
@@ -44,12 +39,6 @@ final class ValueCodec implements Codec<Object> {
   @Override
   public Object decode(byte[] bytes) {
     try {
-      if (bytes.length > HEADER_BYTES && bytes[HEADER_BYTES] == ObjectStreamConstants.TC_STRING) {
-        // Creating an ObjectInputStream costs many times more than the cache lookup.
-        int start = HEADER_BYTES + 1;
-        return new DataInputStream(new ByteArrayInputStream(bytes, start, bytes.length - start))
-            .readUTF();
-      }
       return reader.deserialize(new ByteArrayInputStream(bytes));
     } catch (IOException e) {
       throw new UncheckedIOException("a cached value cannot be read", e);

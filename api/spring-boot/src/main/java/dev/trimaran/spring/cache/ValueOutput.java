@@ -103,7 +103,7 @@ final class ValueOutput extends ObjectOutputStream {
   }
 
   @SuppressWarnings("ArrayRecordComponent") // it is never compared
-  private record RecordParts(Class<?> type, Object[] components) implements Serializable {
+  private record RecordParts(Class<?> type, @Nullable Object[] components) implements Serializable {
     private Object readResolve() throws ObjectStreamException {
       Class<?>[] types =
           Arrays.stream(type.getRecordComponents())

@@ -3,10 +3,13 @@ package dev.trimaran.spring.graph;
 import dev.trimaran.base.reflect.ClassFields;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -36,7 +39,7 @@ final class ClassCode {
   /** The effects of one method, or of several. */
   static final class Effects {
     final Set<String> reads = new HashSet<>();
-    final Set<String> writes = new HashSet<>();
+    final Set<String> writes = new LinkedHashSet<>();
 
     /** The fields that may receive a value other than 0, false or null. */
     final Set<String> fills = new HashSet<>();
@@ -46,6 +49,9 @@ final class ClassCode {
 
     /** Whether the code uses a class or a static object, whose hash code no field reveals. */
     boolean usesStatics;
+
+    /** Whether a method does more than assign its parameters to fields, each once and in order. */
+    private boolean computes;
   }
 
   /** The direct effects of each method, by its name and descriptor. */
@@ -115,11 +121,22 @@ final class ClassCode {
     return sum;
   }
 
+  /** Returns whether a record's canonical constructor does only what a generated one does. */
+  static boolean onlyAssigns(Constructor<?> canonical) {
+    Class<?> type = canonical.getDeclaringClass();
+    Effects effects =
+        new ClassCode(type).methods.get("<init>" + Type.getConstructorDescriptor(canonical));
+    List<String> components = ClassFields.of(type).all().stream().map(Field::getName).toList();
+    return effects != null && !effects.computes && List.copyOf(effects.writes).equals(components);
+  }
+
   private final class Scanner extends MethodVisitor {
     private final Effects effects;
 
     /** Whether the preceding instruction pushed 0, false or null. */
     private boolean isZero;
+
+    private int lastParameter;
 
     Scanner(Effects effects) {
       super(SpringAsmInfo.ASM_VERSION);
@@ -128,6 +145,7 @@ final class ClassCode {
 
     @Override
     public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
+      effects.computes |= opcode != Opcodes.PUTFIELD;
       if (opcode == Opcodes.GETSTATIC) {
         effects.usesStatics |= descriptor.startsWith("L") && !PORTABLE.matcher(descriptor).find();
       } else if (opcode == Opcodes.GETFIELD && owners.contains(owner)) {
@@ -144,6 +162,7 @@ final class ClassCode {
     @Override
     public void visitMethodInsn(
         int opcode, String owner, String name, String descriptor, boolean isInterface) {
+      effects.computes |= !owner.equals("java/lang/Record") || !name.equals("<init>");
       if (owners.contains(owner)
           && !name.equals("<init>")
           && !HASH_CODE.equals(name + descriptor)) {
@@ -160,6 +179,7 @@ final class ClassCode {
     @Override
     public void visitInvokeDynamicInsn(
         String name, String descriptor, Handle bootstrap, Object... arguments) {
+      effects.computes = true;
       for (Object argument : arguments) {
         if (argument instanceof Handle target) {
           if (target.getTag() == Opcodes.H_GETFIELD) {
@@ -179,28 +199,41 @@ final class ClassCode {
 
     @Override
     public void visitLdcInsn(Object constant) {
+      effects.computes = true;
       effects.usesStatics |= constant instanceof Type;
       isZero = false;
     }
 
     @Override
     public void visitInsn(int opcode) {
+      effects.computes |= opcode != Opcodes.RETURN;
       isZero =
           opcode == Opcodes.ICONST_0 || opcode == Opcodes.LCONST_0 || opcode == Opcodes.ACONST_NULL;
     }
 
     @Override
     public void visitIntInsn(int opcode, int operand) {
+      effects.computes = true;
       isZero = false;
     }
 
     @Override
+    public void visitIincInsn(int variable, int increment) {
+      effects.computes = true;
+    }
+
+    @Override
     public void visitVarInsn(int opcode, int variable) {
+      if (variable > 0) {
+        effects.computes |= opcode >= Opcodes.ISTORE || variable <= lastParameter;
+        lastParameter = variable;
+      }
       isZero = false;
     }
 
     @Override
     public void visitLabel(Label jumpTarget) {
+      effects.computes = true;
       isZero = false;
     }
   }

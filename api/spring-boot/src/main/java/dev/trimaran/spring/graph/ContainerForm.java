@@ -147,6 +147,18 @@ record ContainerForm(Class<?> type, Setting setting, Factory factory) implements
     return type.getSimpleName();
   }
 
+  /** Other keys and comparators run the application's code, which can merge or reorder copies. */
+  @Override
+  public Fidelity fidelity(Object value) {
+    if (value instanceof List) {
+      return Fidelity.EXACT;
+    }
+    boolean hasComparator =
+        (type == SortedSet.class || type == SortedMap.class) && comparator(value) != null;
+    Collection<?> keys = value instanceof Map map ? map.keySet() : (Collection) value;
+    return !hasComparator && Tables.formTree(keys) ? Fidelity.EXACT : Fidelity.UNCERTAIN;
+  }
+
   @Override
   public void write(Object value, GraphWriter out) {
     out.write(setting.of(value), ".comparator");

@@ -12,6 +12,11 @@ interface Form {
     return 0;
   }
 
+  /** Returns what an object's content implies, in addition to {@link Fidelity#of its class}. */
+  default Fidelity fidelity(Object value) {
+    return Fidelity.EXACT;
+  }
+
   void write(Object value, GraphWriter out);
 
   Object read(GraphReader in) throws DecodeException;

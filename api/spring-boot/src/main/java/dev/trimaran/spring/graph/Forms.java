@@ -9,8 +9,10 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.util.ClassUtils;
@@ -35,14 +37,32 @@ final class Forms {
 
   private static final String SPRING = "org.springframework.";
 
+  /**
+   * The result of analyzing one class.
+   *
+   * @param number identifies the form in a local entry
+   * @param isImmutable whether callers can share a copy whose parts they can share
+   */
+  record Choice(Form form, int number, Fidelity fidelity, boolean isImmutable) {}
+
+  /** Whether entries stay in this JVM, so that they need neither names nor shapes. */
+  final boolean isLocal;
+
   private final Map<String, Form> builtIn = new HashMap<>();
-  private final Map<String, Class<?>> known = new ConcurrentHashMap<>();
-  private final Map<Class<?>, Form> byClass = new ConcurrentHashMap<>();
+  private final Map<String, Class<?>> known;
+  private final Map<Class<?>, Choice> byClass = new ConcurrentHashMap<>();
+  private final List<Form> byNumber = new CopyOnWriteArrayList<>();
   private final Set<Class<?>> added = ConcurrentHashMap.newKeySet();
-  private final Form unloaded;
+  private final Choice unloaded;
 
   Forms(BeanFactory beans) {
-    unloaded = new LazyAssociations(beans);
+    this(new LazyAssociations(beans), new ConcurrentHashMap<>(), false);
+  }
+
+  private Forms(Form unloaded, Map<String, Class<?>> known, boolean isLocal) {
+    this.unloaded = new Choice(unloaded, assignNumber(unloaded), Fidelity.UNCERTAIN, false);
+    this.known = known;
+    this.isLocal = isLocal;
     Stream.<List<? extends Form>>of(
             List.of(ScalarForm.values()),
             JdkValues.ALL,
@@ -52,6 +72,10 @@ final class Forms {
         .forEach(group -> group.forEach(form -> builtIn.put(form.name(), form)));
     Stream.of(Object[].class, String[].class, Comparator.naturalOrder().getClass())
         .forEach(this::declare);
+  }
+
+  Forms local() {
+    return new Forms(unloaded.form, known, true);
   }
 
   void declare(Type type) {
@@ -81,7 +105,7 @@ final class Forms {
     return type;
   }
 
-  Form of(Object value) {
+  Choice of(Object value) {
     if (LazyAssociations.isUnloaded(value)) {
       return unloaded;
     }
@@ -91,25 +115,42 @@ final class Forms {
 
   Form named(String name, long shape) {
     Form form = builtIn.get(name);
-    form = form != null ? form : ofClass(knownClass(name));
+    form = form != null ? form : ofClass(knownClass(name)).form;
     if (form.shape() != shape || !form.name().equals(name)) {
       throw new IllegalArgumentException("the entry has another version of " + name);
     }
     return form;
   }
 
-  private Form ofClass(Class<?> type) {
-    Form form = byClass.get(type);
-    if (form == null) {
-      form = create(type);
-      add(type);
-      byClass.put(type, form);
-    }
-    return form;
+  Form numbered(int number) {
+    return byNumber.get(number);
   }
 
-  private static Form create(Class<?> type) {
+  private synchronized int assignNumber(Form form) {
+    byNumber.add(form);
+    return byNumber.size() - 1;
+  }
+
+  private Choice ofClass(Class<?> type) {
+    Choice choice = byClass.get(type);
+    return choice == null ? choose(type) : choice;
+  }
+
+  private Choice choose(Class<?> type) {
+    Form form = create(type); // This can initialize classes, so it runs outside the map's lock.
+    add(type);
+    Fidelity fidelity = Fidelity.of(type, form);
+    boolean isImmutable =
+        form instanceof ObjectForm object
+            ? object.isImmutable()
+            : type.isEnum() || Fidelity.isValue(type) || LocalForms.IMMUTABLE.contains(form);
+    return byClass.computeIfAbsent(
+        type, unused -> new Choice(form, assignNumber(form), fidelity, isImmutable));
+  }
+
+  private Form create(Class<?> type) {
     return ScalarForm.find(type)
+        .or(() -> isLocal ? LocalForms.find(type) : Optional.empty())
         .or(() -> JdkValues.find(type))
         .or(() -> Wrappers.find(type))
         .or(() -> ContainerForm.find(type))
@@ -140,6 +181,16 @@ final class Forms {
   }
 
   private record ArrayForm(Class<?> type) implements Form {
+    /** Java serialization copies primitives in bulk, whereas this form boxes each element. */
+    private static final int MAX_BOXED_ELEMENTS = 64;
+
+    @Override
+    public Fidelity fidelity(Object value) {
+      return value instanceof Object[] || Array.getLength(value) <= MAX_BOXED_ELEMENTS
+          ? Fidelity.EXACT
+          : Fidelity.PREFERS_SERIALIZATION;
+    }
+
     @Override
     public String name() {
       return type.getName();

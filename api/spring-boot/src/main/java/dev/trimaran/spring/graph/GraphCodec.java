@@ -7,6 +7,7 @@ import dev.trimaran.base.reflect.Comparison;
 import dev.trimaran.base.reflect.Difference;
 import dev.trimaran.base.value.Codec;
 import java.lang.reflect.Type;
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 
@@ -19,28 +20,29 @@ public final class GraphCodec implements Codec<Object> {
    * The bytes of a value, and the form of its graph.
    *
    * @param treeBytes the size that the bytes would have if every shared object were repeated
+   * @param isImmutable whether no part of a copy can be changed
+   * @param copy the copy that was compared with the value, or null if no comparison was needed
    */
   @SuppressWarnings("ArrayRecordComponent") // The record is never compared.
-  public record Encoded(byte[] bytes, boolean hasCycle, long treeBytes) {}
+  public record Encoded(
+      byte[] bytes, boolean hasCycle, long treeBytes, boolean isImmutable, @Nullable Object copy) {}
 
   private final Forms forms;
-  private final boolean isSameJvm;
 
   /**
    * Creates a codec. The beans supply Hibernate's session factories, if the application has any.
    */
   public GraphCodec(BeanFactory beans) {
-    this(new Forms(beans), false);
+    this(new Forms(beans));
   }
 
-  private GraphCodec(Forms forms, boolean isSameJvm) {
+  private GraphCodec(Forms forms) {
     this.forms = forms;
-    this.isSameJvm = isSameJvm;
   }
 
-  /** Returns a codec for entries that stay in this JVM, where enums keep their hash codes. */
+  /** Returns a codec whose entries only that codec reads, so that enums keep their hash codes. */
   public GraphCodec local() {
-    return new GraphCodec(forms, true);
+    return new GraphCodec(forms.local());
   }
 
   /** Allows entries to contain the classes that a type mentions. */
@@ -74,13 +76,22 @@ public final class GraphCodec implements Codec<Object> {
 
   /** Like {@link #encode}, and also describes the graph. */
   public Encoded write(Object value) {
+    return requireNonNull(write(value, new GraphWriter(forms, false)));
+  }
+
+  private @Nullable Encoded write(Object value, GraphWriter out) {
     Difference difference;
-    Encoded encoded;
+    Object copy;
     try {
-      var out = new GraphWriter(forms);
       out.write(value, "");
-      encoded = out.result();
-      difference = Comparison.between(value, read(encoded.bytes), RESTORED);
+      if (out.hasDeclined()) {
+        return null;
+      }
+      if (out.isExact()) {
+        return out.result(null);
+      }
+      copy = read(ByteBuffer.wrap(out.bytes.copy()));
+      difference = Comparison.between(value, copy, RESTORED);
     } catch (UncacheableException e) {
       throw e.inside(Comparison.rootName(value));
     } catch (StackOverflowError | InternalError e) { // Field.get wraps a stack overflow.
@@ -91,11 +102,21 @@ public final class GraphCodec implements Codec<Object> {
     if (difference != null) {
       throw new UncacheableException(difference.toString(), null);
     }
-    return encoded;
+    return out.result(copy);
+  }
+
+  /** Like {@link #write}, but returns null if Java serialization is preferable for some part. */
+  public @Nullable Encoded writeOrDecline(Object value) {
+    return write(value, new GraphWriter(forms, true));
   }
 
   @Override
   public Object decode(byte[] bytes) {
+    return decode(ByteBuffer.wrap(bytes));
+  }
+
+  /** Decodes the remaining bytes of a buffer, without modifying the buffer. */
+  public Object decode(ByteBuffer bytes) {
     try {
       return read(bytes);
     } catch (UncacheableException e) {
@@ -109,8 +130,8 @@ public final class GraphCodec implements Codec<Object> {
     }
   }
 
-  private Object read(byte[] bytes) throws DecodeException {
-    var in = new GraphReader(forms, bytes, isSameJvm);
+  private Object read(ByteBuffer bytes) throws DecodeException {
+    var in = new GraphReader(forms, bytes);
     Object value = requireNonNull(in.read(), "the entry is null");
     in.bytes.end();
     return value;

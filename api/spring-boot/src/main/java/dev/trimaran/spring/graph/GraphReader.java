@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 final class GraphReader {
   private static final int NO_CYCLE = Integer.MAX_VALUE;
 
+  /** In a damaged entry, each of many nested lists can claim all remaining bytes. */
+  private static final int MAX_INITIAL_CAPACITY = 32;
+
   /** An object that is being read, and the reader's state before that object. */
   record Open(int number, int outerLowest, int firstDeferred) {}
 
@@ -26,7 +29,6 @@ final class GraphReader {
 
   final Decoder bytes;
   final Budget budget;
-  final StoredHashes storedHashes;
   final Forms forms;
   private final List<Form> usedForms = new ArrayList<>();
   private final List<Object> objects = new ArrayList<>();
@@ -39,16 +41,16 @@ final class GraphReader {
   private int unclaimedElements;
 
   private int depth;
+  private @Nullable StoredHashes storedHashes;
 
   /** The lowest number of an incomplete object to which the current object refers. */
   private int lowest = NO_CYCLE;
 
-  GraphReader(Forms forms, byte[] encoded, boolean isSameJvm) {
-    budget = new Budget(encoded.length);
-    storedHashes = new StoredHashes(isSameJvm);
-    unclaimedElements = encoded.length;
+  GraphReader(Forms forms, ByteBuffer encoded) {
+    budget = new Budget(encoded.remaining());
+    unclaimedElements = encoded.remaining();
     this.forms = forms;
-    bytes = new Decoder(ByteBuffer.wrap(encoded));
+    bytes = new Decoder(encoded);
   }
 
   @Nullable Object read() throws DecodeException {
@@ -64,7 +66,10 @@ final class GraphReader {
         usedForms.add(forms.named(bytes.string(), bytes.varint()));
         yield read(usedForms.getLast());
       }
-      default -> read(usedForms.get(tag - GraphWriter.FIRST_FORM));
+      default -> {
+        int number = tag - GraphWriter.FIRST_FORM;
+        yield read(forms.isLocal ? forms.numbered(number) : usedForms.get(number));
+      }
     };
   }
 
@@ -81,6 +86,13 @@ final class GraphReader {
     return value;
   }
 
+  void checkStoredHashes(Object copy) {
+    if (storedHashes == null) {
+      storedHashes = new StoredHashes(forms.isLocal);
+    }
+    storedHashes.check(copy);
+  }
+
   int readArrayLength() throws DecodeException {
     int length = bytes.count(1);
     if (length > unclaimedElements) {
@@ -91,8 +103,9 @@ final class GraphReader {
   }
 
   List<@Nullable Object> readAll() throws DecodeException {
-    List<@Nullable Object> values = new ArrayList<>();
-    for (int remaining = bytes.count(1); remaining > 0; remaining--) {
+    int count = bytes.count(1);
+    List<@Nullable Object> values = new ArrayList<>(Math.min(count, MAX_INITIAL_CAPACITY));
+    for (int i = 0; i < count; i++) {
       values.add(read());
     }
     return values;

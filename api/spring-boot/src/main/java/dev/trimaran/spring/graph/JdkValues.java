@@ -41,7 +41,6 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.TimeZone;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -115,8 +114,9 @@ final class JdkValues {
               parts -> new AtomicReference<>(parts.all().getFirst())),
           form(
               Optional.class,
-              held -> Parts.of(held.stream().toArray()),
-              parts -> parts.all().stream().findFirst()),
+              held -> held.isPresent() ? Parts.of(held.get()) : Parts.of(),
+              parts ->
+                  parts.all().isEmpty() ? Optional.empty() : Optional.of(parts.<Object>get(0))),
           form(
               OptionalInt.class,
               held -> Parts.of(held.stream().boxed().toArray()),
@@ -134,23 +134,27 @@ final class JdkValues {
           constant("ReverseOrder", Comparator.reverseOrder()),
           constant("CaseInsensitiveOrder", String.CASE_INSENSITIVE_ORDER));
 
-  static final Set<Class<?>> PARSED_IN_QUADRATIC_TIME =
-      Set.of(BigDecimal.class, BigInteger.class, Pattern.class, Locale.class);
-
   private JdkValues() {}
 
-  static Optional<PartsForm<?>> find(Class<?> type) {
-    return ALL.stream()
-        .filter(form -> ClassFields.isJdk(type) && form.type().isAssignableFrom(type))
-        .findFirst();
+  static boolean isParsedInQuadraticTime(Class<?> type) {
+    return type == BigDecimal.class
+        || type == BigInteger.class
+        || type == Pattern.class
+        || type == Locale.class;
   }
 
-  private static <T> PartsForm<T> form(
+  static Optional<PartsForm<?>> find(Class<?> type) {
+    return ClassFields.isJdk(type)
+        ? ALL.stream().filter(form -> form.type().isAssignableFrom(type)).findFirst()
+        : Optional.empty();
+  }
+
+  static <T> PartsForm<T> form(
       Class<T> type, Function<T, Parts> split, Function<Parts, Object> join) {
     return new PartsForm<>(type.getSimpleName(), type, split, join);
   }
 
-  private static <T, P> PartsForm<T> one(Class<T> type, Function<T, P> split, Function<P, T> join) {
+  static <T, P> PartsForm<T> one(Class<T> type, Function<T, P> split, Function<P, T> join) {
     return form(type, value -> Parts.of(split.apply(value)), parts -> join.apply(parts.get(0)));
   }
 
@@ -165,7 +169,7 @@ final class JdkValues {
         parts -> copy.apply(new AbstractMap.SimpleEntry<>(parts.all().get(0), parts.all().get(1))));
   }
 
-  private static PartsForm<?> constant(String name, Object instance) {
+  static PartsForm<?> constant(String name, Object instance) {
     return new PartsForm<>(name, instance.getClass(), unused -> Parts.of(), unused -> instance);
   }
 

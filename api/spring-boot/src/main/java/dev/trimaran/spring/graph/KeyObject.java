@@ -143,7 +143,7 @@ final class KeyObject {
   }
 
   private @Nullable Object[] read(Object owner) {
-    return fields.stream().map(field -> ClassFields.get(field, owner)).toArray();
+    return ClassFields.of(type).valuesOf(owner);
   }
 
   @Nullable Object copyWith(int index, @Nullable Object value) {

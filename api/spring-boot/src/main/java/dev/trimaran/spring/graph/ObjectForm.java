@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.codec.Digests;
 import dev.trimaran.base.reflect.ClassFields;
-import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Proxy;
@@ -29,6 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.SpringProxy;
+import org.springframework.beans.BeanInstantiationException;
 import org.springframework.beans.BeanUtils;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.objenesis.SpringObjenesis;
@@ -62,7 +62,27 @@ final class ObjectForm implements Form {
           HashMap.class,
           LinkedHashMap.class);
 
+  private static final Map<Class<?>, Object> ZEROS =
+      Map.of(
+          boolean.class,
+          false,
+          char.class,
+          (char) 0,
+          byte.class,
+          (byte) 0,
+          short.class,
+          (short) 0,
+          int.class,
+          0,
+          long.class,
+          0L,
+          float.class,
+          0f,
+          double.class,
+          0d);
+
   private final Class<?> type;
+  private final boolean isRecord;
   private final List<Field> fields;
   private final List<String> steps;
   private final Singletons singletons;
@@ -70,6 +90,10 @@ final class ObjectForm implements Form {
   private final int[] containerFields;
   private final boolean hasElements;
   private final long shape;
+  private final Fidelity fidelity;
+
+  /** Only a first copy shows whether the JVM allows creating an object and setting its fields. */
+  private volatile boolean hasBeenRead;
 
   /** Only a constructor can initialize a record, or the JDK's part of a collection. */
   private final @Nullable Constructor<?> constructor;
@@ -77,6 +101,7 @@ final class ObjectForm implements Form {
   ObjectForm(Class<?> type) {
     check(type);
     this.type = type;
+    isRecord = type.isRecord();
     fields = ClassFields.of(type).all();
     steps = fields.stream().map(field -> "." + field.getName()).toList();
     containerFields =
@@ -84,7 +109,7 @@ final class ObjectForm implements Form {
             .filter(i -> Tables.isContainer(fields.get(i).getType()))
             .toArray();
     hasElements = CONTAINER_BASES.contains(ClassFields.of(type).jdkBase());
-    constructor = type.isRecord() || hasElements ? findConstructor() : null;
+    constructor = isRecord || hasElements ? findConstructor() : null;
     String description =
         fields.stream()
             .map(field -> field.getGenericType().getTypeName() + " " + field.getName())
@@ -92,6 +117,13 @@ final class ObjectForm implements Form {
     shape = HexFormat.fromHexDigitsToLong(Digests.sha256Hex(description.getBytes(UTF_8)), 0, 16);
     singletons = Singletons.of(type);
     restorer = new Restorer(type, hasElements);
+    if (hasElements) {
+      fidelity = Fidelity.PREFERS_SERIALIZATION;
+    } else if (constructor == null || ClassCode.onlyAssigns(constructor)) {
+      fidelity = restorer.fidelity();
+    } else {
+      fidelity = restorer.fidelity().worse(Fidelity.UNCERTAIN);
+    }
   }
 
   private static void check(Class<?> type) {
@@ -134,6 +166,17 @@ final class ObjectForm implements Form {
     return shape;
   }
 
+  @Override
+  public Fidelity fidelity(Object value) {
+    Fidelity ofFields = hasBeenRead ? fidelity : fidelity.worse(Fidelity.UNCERTAIN);
+    return ofFields == Fidelity.EXACT || constantName(value).isEmpty() ? ofFields : Fidelity.EXACT;
+  }
+
+  /** Frameworks change final fields by reflection, which the JVM prevents only for records. */
+  boolean isImmutable() {
+    return isRecord && restorer.fidelity() == Fidelity.EXACT;
+  }
+
   /** Returns the name of the constant that holds an object, or an empty string. */
   String constantName(Object value) {
     return singletons.nameOf(value);
@@ -141,7 +184,7 @@ final class ObjectForm implements Form {
 
   @Override
   public void write(Object value, GraphWriter out) {
-    if (type.isRecord()) {
+    if (isRecord) {
       writeFields(value, out);
       out.register(value);
       return;
@@ -165,7 +208,7 @@ final class ObjectForm implements Form {
 
   @Override
   public Object read(GraphReader in) throws DecodeException {
-    if (type.isRecord()) {
+    if (isRecord) {
       return in.register(restorer.finish(readRecord(in), in));
     }
     String constant = in.bytes.string();
@@ -180,6 +223,7 @@ final class ObjectForm implements Form {
     if (hasElements) {
       ContainerForm.readElements(value, in);
     }
+    markRead();
     in.replace(open, restorer.finish(value, in));
     return in.close(open);
   }
@@ -190,6 +234,7 @@ final class ObjectForm implements Form {
       components[i] = readField(i, in);
     }
     Object value = create(components);
+    markRead();
     // Each of many constructors may copy the same shared collection.
     for (int i : containerFields) {
       if (ClassFields.get(fields.get(i), value) != components[i]) {
@@ -197,6 +242,12 @@ final class ObjectForm implements Form {
       }
     }
     return value;
+  }
+
+  private void markRead() {
+    if (!hasBeenRead) {
+      hasBeenRead = true;
+    }
   }
 
   private static int sizeIfKnown(@Nullable Object component) {
@@ -216,9 +267,15 @@ final class ObjectForm implements Form {
   }
 
   Object create(@Nullable Object... arguments) {
-    return constructor == null
-        ? ALLOCATORS.get(type).newInstance()
-        : BeanUtils.instantiateClass(constructor, arguments);
+    if (constructor == null) {
+      return ALLOCATORS.get(type).newInstance();
+    }
+    try {
+      return constructor.newInstance(arguments);
+    } catch (ReflectiveOperationException e) {
+      throw new BeanInstantiationException(
+          constructor, "Constructor threw exception", Objects.requireNonNullElse(e.getCause(), e));
+    }
   }
 
   /** Sets an accessible field. Since JDK 26, the JVM can deny that for a final field. */
@@ -237,7 +294,7 @@ final class ObjectForm implements Form {
   }
 
   static @Nullable Object emptyValue(Field field) {
-    return Array.get(Array.newInstance(field.getType(), 1), 0);
+    return field.getType().isPrimitive() ? ZEROS.get(field.getType()) : null;
   }
 
   static void clear(List<Field> fields, Object owner) {

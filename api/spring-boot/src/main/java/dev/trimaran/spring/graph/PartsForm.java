@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNull;
 import dev.trimaran.base.codec.DecodeException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +32,14 @@ record PartsForm<T>(
   }
 
   @Override
+  public Fidelity fidelity(Object value) {
+    boolean isLong = value instanceof Number && Budget.ownSteps(value) > Fidelity.MAX_NUMBER_STEPS;
+    boolean mayLoseComparator =
+        (type == Set.class || type == Map.class) && Wrappers.hidesTarget(value);
+    return isLong || mayLoseComparator ? Fidelity.PREFERS_SERIALIZATION : Fidelity.EXACT;
+  }
+
+  @Override
   public void write(Object value, GraphWriter out) {
     out.writeAll(partsOf(value).all, "");
     out.register(value);
@@ -38,7 +48,7 @@ record PartsForm<T>(
   @Override
   public Object read(GraphReader in) throws DecodeException {
     var parts = new Parts(in.readAll());
-    if (JdkValues.PARSED_IN_QUADRATIC_TIME.contains(type)) {
+    if (JdkValues.isParsedInQuadraticTime(type)) {
       double length = parts.<String>get(0).length();
       in.budget.spend(length * length / 32);
     }

@@ -1,5 +1,7 @@
 package dev.trimaran.spring.graph;
 
+import dev.trimaran.base.reflect.ClassFields;
+import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -30,6 +32,20 @@ final class Restorer {
             || !hashUse.lazy.isEmpty()
             || singletons.needCheck()
             || isCopiedContainer;
+  }
+
+  Fidelity fidelity() {
+    if (!isNeeded) {
+      return Fidelity.EXACT;
+    }
+    // The methods may reconnect a transient field to a large object that is not worth copying.
+    boolean mayReconnect =
+        hooks.exist()
+            && ClassFields.of(type).all().stream()
+                .filter(Hooks::isTransient)
+                .map(Field::getType)
+                .anyMatch(part -> !part.isPrimitive() && !Fidelity.isValue(part));
+    return hooks.rebuild() || mayReconnect ? Fidelity.PREFERS_SERIALIZATION : Fidelity.UNCERTAIN;
   }
 
   /** Returns the object to use in place of a copy whose fields have just been read. */
@@ -76,7 +92,7 @@ final class Restorer {
   private void checkHashes(Object copy, GraphReader in) {
     // Tables verifies the hash code of a set exactly.
     if (hashUse.storesHashes && !(isCopiedContainer && copy instanceof Set)) {
-      in.storedHashes.check(copy);
+      in.checkStoredHashes(copy);
     }
   }
 

@@ -21,6 +21,9 @@ enum ScalarForm implements Form {
   BYTES(byte[].class),
   CLASS(Class.class);
 
+  /** Repeating a string up to this length is cheaper than looking for an earlier occurrence. */
+  private static final int MAX_REPEATED_CHARS = 32;
+
   private final Class<?> type;
 
   ScalarForm(Class<?> type) {
@@ -29,6 +32,12 @@ enum ScalarForm implements Form {
 
   static Optional<Form> find(Class<?> type) {
     return Stream.of(values()).filter(form -> form.type == type).map(Form.class::cast).findFirst();
+  }
+
+  /** Returns whether a local entry numbers a scalar. The distributed format repeats all scalars. */
+  static boolean isNumberedLocally(Object value) {
+    return value instanceof byte[]
+        || (value instanceof String text && text.length() > MAX_REPEATED_CHARS);
   }
 
   @Override
@@ -46,6 +55,9 @@ enum ScalarForm implements Form {
         out.bytes.string(((Class<?>) value).getName());
       }
     }
+    if (out.forms.isLocal && isNumberedLocally(value)) {
+      out.register(value);
+    }
   }
 
   private static void writeString(String text, Encoder out) {
@@ -60,6 +72,11 @@ enum ScalarForm implements Form {
 
   @Override
   public Object read(GraphReader in) throws DecodeException {
+    Object value = readValue(in);
+    return in.forms.isLocal && isNumberedLocally(value) ? in.register(value) : value;
+  }
+
+  private Object readValue(GraphReader in) throws DecodeException {
     return switch (this) {
       case STRING ->
           in.bytes.flag() ? in.bytes.string() : in.bytes.bytes().asCharBuffer().toString();

@@ -86,10 +86,10 @@ final class Tables {
   }
 
   /** A {@code HashMap} keeps colliding keys of one comparable class in a search tree. */
-  private static boolean formTree(List<@Nullable Object> keys) {
+  static boolean formTree(Collection<?> keys) {
     Class<?> previous = null;
     for (Object key : keys) {
-      if (key == null || !isPlain(key) || (previous != null && previous != key.getClass())) {
+      if (key == null || (previous == null ? !isPlain(key) : previous != key.getClass())) {
         return false;
       }
       previous = key.getClass();

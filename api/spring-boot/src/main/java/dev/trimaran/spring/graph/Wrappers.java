@@ -42,6 +42,11 @@ final class Wrappers {
       Pattern.compile(
           "java\\.util\\.(ImmutableCollections\\$|Collections\\$(Unmodifiable|Empty|Singleton|Copies))");
 
+  private static final Pattern EXACT =
+      Pattern.compile(
+          "java\\.util\\.(ImmutableCollections\\$(List|Set|Map)\\w{1,2}"
+              + "|Collections\\$(Unmodifiable|Empty|Singleton)(RandomAccessList|List|Set|Map))");
+
   /** A subtype precedes its supertype. */
   static final List<PartsForm<?>> ALL =
       List.<PartsForm<?>>of(
@@ -90,6 +95,16 @@ final class Wrappers {
         .findFirst();
   }
 
+  /** Returns whether a class is a list, set or map that only prevents changes to its content. */
+  static boolean isExact(Class<?> type) {
+    return EXACT.matcher(type.getName()).matches();
+  }
+
+  /** Returns whether an object is a wrapper of which only the elements can be copied. */
+  static boolean hidesTarget(Object value) {
+    return value.getClass().getName().startsWith(NESTED + UNMODIFIABLE) && targetOf(value) == null;
+  }
+
   private static Object content(Object value) {
     Object target = targetOf(value);
     return target != null
@@ -109,7 +124,7 @@ final class Wrappers {
 
   /** The smallest immutable sets and maps have never hashed their keys, which may be URLs. */
   private static void checkKeys(Set<?> keys) {
-    if (keys.size() <= 2) {
+    if (keys.size() <= 2 && !Tables.formTree(keys)) {
       new Budget(0).payForHashing(keys);
     }
   }

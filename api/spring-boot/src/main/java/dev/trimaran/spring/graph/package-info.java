@@ -9,7 +9,8 @@
  * A <em>form</em> writes and reads the objects of one class. The bytes name each form and the shape
  * of its class. A name can only select a form that this JVM already has, so the data never loads a
  * class. The {@code Restorer} makes each copied object valid in the reader's JVM, and the {@code
- * Budget} keeps the work proportional to the entry. See {@code docs/internals/values.md}.
+ * Budget} keeps the work proportional to the entry. The writer omits the copy and the comparison if
+ * the {@code Fidelity} of every object is exact. See {@code docs/internals/values.md}.
  */
 @NullMarked
 package dev.trimaran.spring.graph;

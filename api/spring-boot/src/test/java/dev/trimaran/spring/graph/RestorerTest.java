@@ -149,7 +149,7 @@ class RestorerTest {
 
   /** Writes without checks, and replaces Monday by Friday, as if its hash code had changed. */
   private Object readElsewhere(Object value) {
-    var out = new GraphWriter(new Forms(new StaticListableBeanFactory()));
+    var out = new GraphWriter(new Forms(new StaticListableBeanFactory()), false);
     out.write(value, "");
     codec.local().encode(value); // Makes the classes known.
     String entry = new String(out.bytes.copy(), ISO_8859_1);
