@@ -5,20 +5,25 @@ import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.model.KeyEvent;
-import dev.trimaran.cache.core.model.LittleEndian;
 import dev.trimaran.cache.core.model.ValueType;
 import dev.trimaran.cache.core.model.Word;
 import dev.trimaran.cache.core.store.keyspace.Access;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import dev.trimaran.cache.core.store.keyspace.StringValue;
 import dev.trimaran.cache.core.store.packed.Bytes;
+import dev.trimaran.cache.core.store.packed.View;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 
 /** {@code BITOP}, which combines strings bit by bit. Shorter strings are padded with zeros. */
 final class BitOperation {
 
   private static final CommandException NOT_SINGLE_SOURCE =
       new CommandException("ERR BITOP NOT must be called with a single source key.");
-  private static final byte[] EMPTY = new byte[0];
+
+  /** A loop that is called once for each block is compiled sooner than one long loop. */
+  private static final int BLOCK_BYTES = 16 << 10;
 
   private enum Kind {
     AND,
@@ -28,13 +33,30 @@ final class BitOperation {
 
     private final Word word = Word.of(name());
 
-    long apply(long one, long other) {
-      return switch (this) {
-        case AND -> one & other;
-        case OR -> one | other;
-        case XOR -> one ^ other;
-        case NOT -> ~one;
-      };
+    /** The JIT compiler vectorizes these loops only if both arrays have the same index. */
+    void apply(byte[] result, byte[] source, int from, int to) {
+      switch (this) {
+        case AND -> {
+          for (int i = from; i < to; i++) {
+            result[i] &= source[i];
+          }
+        }
+        case OR -> {
+          for (int i = from; i < to; i++) {
+            result[i] |= source[i];
+          }
+        }
+        case XOR -> {
+          for (int i = from; i < to; i++) {
+            result[i] ^= source[i];
+          }
+        }
+        case NOT -> {
+          for (int i = from; i < to; i++) {
+            result[i] = (byte) ~source[i];
+          }
+        }
+      }
     }
   }
 
@@ -45,9 +67,17 @@ final class BitOperation {
     }
     int length = maxLength(call);
     call.memory().reserve(2 * Bytes.padded(length)); // The store copies the result.
-    byte[] result = new byte[length];
+    List<View> sources = new ArrayList<>();
     for (int i = 3; i < call.count(); i++) {
-      combine(call, i, kind, result);
+      sources.add(source(call, i));
+    }
+    View first = sources.getFirst();
+    List<View> operands = kind == Kind.NOT ? sources : sources.subList(1, sources.size());
+    byte[] result = resultArray(call, length, operands);
+    System.arraycopy(first.array(), first.offset(), result, 0, first.length());
+    Arrays.fill(result, first.length(), length, (byte) 0);
+    for (View operand : operands) {
+      combine(kind, operand, result);
     }
     store(call, result);
     call.reply().integer(result.length);
@@ -71,30 +101,40 @@ final class BitOperation {
     return maxLength;
   }
 
-  private static void combine(Call call, int index, Kind kind, byte[] result) {
+  private static View source(Call call, int index) {
     Keyspace keys = call.keys();
     long handle = call.find(index, Access.READ, ValueType.STRING);
-    boolean exists = handle != Keyspace.ABSENT;
-    byte[] array = exists ? keys.array(handle) : EMPTY;
-    int offset = exists ? keys.offset(handle) : 0;
-    int length = exists ? keys.length(handle) : 0;
-    if (index == 3 && kind != Kind.NOT) {
-      System.arraycopy(array, offset, result, 0, length);
-      return;
+    if (handle == Keyspace.ABSENT) {
+      return new View();
     }
-    if (kind == Kind.NOT) {
-      System.arraycopy(array, offset, result, 0, length);
+    return new View().of(keys.array(handle), keys.offset(handle), keys.length(handle));
+  }
+
+  /** Returns the destination's own array if the result can overwrite it, or else a new array. */
+  private static byte[] resultArray(Call call, int length, List<View> operands) {
+    Keyspace keys = call.keys();
+    long handle = length < BLOCK_BYTES ? Keyspace.ABSENT : call.find(2, Access.PEEK);
+    if (handle != Keyspace.ABSENT
+        && keys.type(handle) == ValueType.STRING
+        && keys.length(handle) == length) {
+      byte[] array = keys.array(handle);
+      if (array.length == length && operands.stream().noneMatch(each -> each.array() == array)) {
+        return array;
+      }
     }
-    int at = 0;
-    for (; length - at >= Long.BYTES; at += Long.BYTES) {
-      long other = LittleEndian.getLong(array, offset + at);
-      LittleEndian.putLong(result, at, kind.apply(LittleEndian.getLong(result, at), other));
+    return new byte[length];
+  }
+
+  private static void combine(Kind kind, View source, byte[] result) {
+    byte[] array =
+        source.offset() == 0 ? source.array() : source.copy(); // Copies only short strings.
+    for (int at = 0; at < source.length(); ) {
+      int end = at + Math.min(BLOCK_BYTES, source.length() - at);
+      kind.apply(result, array, at, end);
+      at = end;
     }
-    for (; at < length; at++) {
-      result[at] = (byte) kind.apply(result[at], array[offset + at]);
-    }
-    for (; at < result.length; at++) {
-      result[at] = (byte) kind.apply(result[at], 0);
+    if (kind == Kind.AND) {
+      Arrays.fill(result, source.length(), result.length, (byte) 0);
     }
   }
 

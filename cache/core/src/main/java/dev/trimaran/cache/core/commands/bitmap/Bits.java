@@ -1,12 +1,27 @@
 package dev.trimaran.cache.core.commands.bitmap;
 
 import dev.trimaran.cache.core.model.LittleEndian;
+import java.util.Arrays;
 
 /**
  * Counts and finds bits in a byte array, 64 bits at a time. Bit 0 is the most significant bit of
  * the first byte.
  */
 final class Bits {
+
+  /**
+   * Long ranges are processed in blocks, because a short counted loop is compiled early and well.
+   */
+  private static final int BLOCK_BYTES = 8 << 10;
+
+  private static final int STEP_BYTES = 4 * Long.BYTES;
+
+  private static final byte[] ZEROS = new byte[BLOCK_BYTES];
+  private static final byte[] ONES = new byte[BLOCK_BYTES];
+
+  static {
+    Arrays.fill(ONES, (byte) -1);
+  }
 
   private Bits() {}
 
@@ -21,13 +36,30 @@ final class Bits {
     }
     long count = Integer.bitCount(array[first] & head) + Integer.bitCount(array[last] & tail);
     int at = first + 1;
-    for (; last - at >= Long.BYTES; at += Long.BYTES) {
-      count += Long.bitCount(LittleEndian.getLong(array, at));
+    while (last - at >= STEP_BYTES) {
+      int end = at + Math.min(BLOCK_BYTES, (last - at) / STEP_BYTES * STEP_BYTES);
+      count += countBlock(array, at, end);
+      at = end;
     }
     for (; at < last; at++) {
       count += Integer.bitCount(array[at] & 0xFF);
     }
     return count;
+  }
+
+  /** The processor counts the four words of a step in parallel. */
+  private static int countBlock(byte[] array, int from, int to) {
+    int count = 0;
+    for (int at = from; at < to; at += STEP_BYTES) {
+      count +=
+          (countWord(array, at) + countWord(array, at + 8))
+              + (countWord(array, at + 16) + countWord(array, at + 24));
+    }
+    return count;
+  }
+
+  private static int countWord(byte[] array, int at) {
+    return Long.bitCount(LittleEndian.getLong(array, at));
   }
 
   /**
@@ -39,14 +71,7 @@ final class Bits {
     int flipMask = set ? 0 : 0xFF;
     int first = (int) (from >>> 3);
     int last = (int) (to >>> 3);
-    long skipWord = set ? 0 : -1;
     for (int at = first; at <= last; ) {
-      if (at > first
-          && last - at > Long.BYTES
-          && LittleEndian.getLong(array, offset + at) == skipWord) {
-        at += Long.BYTES;
-        continue;
-      }
       int matches = (array[offset + at] ^ flipMask) & 0xFF;
       if (at == first) {
         matches &= 0xFF >>> (from & 7);
@@ -55,9 +80,25 @@ final class Bits {
         long found = ((long) at << 3) + Integer.numberOfLeadingZeros(matches) - 24;
         return found <= to ? found : -1;
       }
-      at++;
+      at = skip(array, offset + at + 1, offset + last, set ? ZEROS : ONES) - offset;
     }
     return -1;
+  }
+
+  /**
+   * Advances {@code from} while it is below {@code to} and at a byte that equals those of the run.
+   */
+  private static int skip(byte[] array, int from, int to, byte[] run) {
+    int at = from;
+    while (at < to) {
+      int length = Math.min(run.length, to - at);
+      int mismatch = Arrays.mismatch(array, at, at + length, run, 0, length);
+      if (mismatch >= 0) {
+        return at + mismatch;
+      }
+      at += length;
+    }
+    return at;
   }
 
   /**

@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.trimaran.base.random.SeededRandomness;
 import dev.trimaran.testsupport.Seeds;
 import java.math.BigInteger;
+import java.util.Arrays;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Words of bits beside an array of single ones, and overflow beside whole numbers. */
 final class BitsPropertyTest {
@@ -53,6 +55,20 @@ final class BitsPropertyTest {
         assertEquals(naive[i] ? 1 : 0, Bits.read(array, offset, bytes, i, 1));
       }
       assertEquals(0, Bits.read(array, offset, bytes, bytes * 8L, 8));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void findsAndCountsOneBitNearTheEndOfABlock(boolean set) {
+    byte[] array = new byte[20_000];
+    long bits = 8L * (array.length - 3);
+    for (long bit = 8 * 16_380; bit < 8 * 16_390; bit++) {
+      Arrays.fill(array, (byte) (set ? 0 : -1));
+      Bits.write(array, 3, bit, 1, set ? 1 : 0);
+      assertEquals(bit, Bits.find(array, 3, 0, bits - 1, set));
+      assertEquals(-1, Bits.find(array, 3, 0, bit - 1, set));
+      assertEquals(set ? 1 : bits - 1, Bits.count(array, 3, 0, bits - 1));
     }
   }
 
