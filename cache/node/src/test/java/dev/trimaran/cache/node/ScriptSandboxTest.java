@@ -48,6 +48,23 @@ final class ScriptSandboxTest {
     assertThat(client.eval("return #string.rep(cjson.encode({1.5}), 100000)")).isEqualTo(500_000L);
   }
 
+  @Test
+  void jsonNumbersAndStringsDecodeToTheirOriginalValues() {
+    String script =
+        """
+        math.randomseed(1)
+        for i = 1, 3000 do
+          local number = (math.random() - 0.5) * 10 ^ math.random(-3, 18)
+          local text = string.format('%.' .. i % 17 .. (i % 5 == 0 and 'e' or 'f'), number)
+          assert(cjson.decode(text) == tonumber(text), text)
+          text = 'a' .. string.char(i % 256, i % 97) .. 'b'
+          assert(cjson.decode(cjson.encode(text)) == text, text)
+        end
+        return cjson.encode(cjson.decode('[-0,1.,007,0x10,-.5,"a/b"]'))
+        """;
+    assertThat(client.eval(script)).isEqualTo("[-0,1,7,16,-0.5,\"a\\/b\"]");
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

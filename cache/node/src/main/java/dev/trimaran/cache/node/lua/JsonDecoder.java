@@ -32,6 +32,11 @@ final class JsonDecoder {
           "[+-]?(?:(?<hex>0x\\p{XDigit}++)|(?<inf>inf(?:inity)?)|(?<nan>nan))|\\+(?=[\\d.])|-?(?=0\\d)",
           Pattern.CASE_INSENSITIVE);
 
+  /**
+   * So few digits and their power of ten are exact doubles, whose quotient is rounded correctly.
+   */
+  private static final int MAX_EXACT_DIGITS = 15;
+
   private enum Token {
     T_OBJ_BEGIN,
     T_OBJ_END,
@@ -156,7 +161,7 @@ final class JsonDecoder {
   /** Reads a token, and pushes it if it is a value. */
   private Token next(String expectation) {
     expected = expectation;
-    while (" \t\n\r".indexOf(peek()) >= 0) {
+    while (peek() <= ' ' && " \t\n\r".indexOf(peek()) >= 0) {
       position++;
     }
     begin = position;
@@ -194,7 +199,35 @@ final class JsonDecoder {
     return present;
   }
 
+  /** Parses a short decimal number directly, and any other token with {@link #generalNumber}. */
   private double number() {
+    boolean negative = skip("-");
+    int first = position;
+    long digits = readDigits(0);
+    boolean isPlain = position == first + 1 || (position > first && text.charAt(first) != '0');
+    double divisor = 1;
+    if (peek() == '.') {
+      position++;
+      int fraction = position;
+      digits = readDigits(digits);
+      divisor = Math.pow(10, position - fraction);
+    }
+    if (!isPlain || position - first > MAX_EXACT_DIGITS || Character.isLetter(peek())) {
+      position = begin;
+      return generalNumber();
+    }
+    return negative ? -(digits / divisor) : digits / divisor;
+  }
+
+  private long readDigits(long prefix) {
+    long value = prefix;
+    for (; peek() >= '0' && peek() <= '9'; position++) {
+      value = 10 * value + peek() - '0';
+    }
+    return value;
+  }
+
+  private double generalNumber() {
     boolean numeric = peek() == '-' || (peek() >= '0' && peek() <= '9');
     Matcher invalid = NON_JSON_NUMBER.matcher(text).region(position, text.length());
     if (invalid.lookingAt()) {

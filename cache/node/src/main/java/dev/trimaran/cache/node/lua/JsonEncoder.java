@@ -47,19 +47,27 @@ final class JsonEncoder {
   private void string(int index) {
     text.clear().addString(index);
     out.add('"');
+    int written = 0;
     for (int i = 0; i < text.length(); i++) {
       int octet = text.array()[i] & 0xFF;
-      int escape = JsonDecoder.ESCAPED.indexOf(octet);
-      if (escape >= 0) {
-        out.add('\\');
-        out.add(JsonDecoder.ESCAPES.charAt(escape));
-      } else if (octet < ' ' || octet == 0x7F) {
-        out.add("\\u00" + HexFormat.of().toHexDigits((byte) octet));
-      } else {
-        out.add(octet);
+      if (octet < ' ' || octet == '"' || octet == '/' || octet == '\\' || octet == 0x7F) {
+        out.add(text.array(), written, i - written);
+        escape(octet);
+        written = i + 1;
       }
     }
+    out.add(text.array(), written, text.length() - written);
     out.add('"');
+  }
+
+  private void escape(int octet) {
+    int escape = JsonDecoder.ESCAPED.indexOf(octet);
+    if (escape >= 0) {
+      out.add('\\');
+      out.add(JsonDecoder.ESCAPES.charAt(escape));
+    } else {
+      out.add("\\u00" + HexFormat.of().toHexDigits((byte) octet));
+    }
   }
 
   private void number(double number) {
