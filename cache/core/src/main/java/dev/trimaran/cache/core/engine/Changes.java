@@ -179,6 +179,11 @@ final class Changes implements Effects, StoreListener {
   }
 
   @Override
+  public boolean hasJournal() {
+    return !replicating && journal.isRecording();
+  }
+
+  @Override
   public void journal(int database, Arguments request) {
     if (!replicating) {
       admission.journaled(request);

@@ -13,6 +13,11 @@ public interface Journal {
   /** Appends a request. The arguments are valid only until this method returns. */
   void append(int database, Arguments request);
 
+  /** Returns false if {@link #append} currently discards its requests. */
+  default boolean isRecording() {
+    return true;
+  }
+
   /**
    * Appends the {@code DEL} for a key that has expired or been evicted. This method may be called
    * in the middle of any request.

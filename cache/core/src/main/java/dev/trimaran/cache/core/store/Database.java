@@ -2,6 +2,7 @@ package dev.trimaran.cache.core.store;
 
 import dev.trimaran.base.InvariantViolation;
 import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.model.Loan;
 import dev.trimaran.cache.core.model.ValueType;
 import dev.trimaran.cache.core.store.eviction.AccessStats;
 import dev.trimaran.cache.core.store.eviction.Policy;
@@ -13,6 +14,7 @@ import dev.trimaran.cache.core.store.keyspace.StringValue;
 import dev.trimaran.cache.core.store.packed.View;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One database. This class implements the {@link Keyspace} interface on top of the storage
@@ -230,7 +232,7 @@ final class Database implements Keyspace {
       created.bytes = Arrays.copyOfRange(array(handle), from, from + created.length);
     } else {
       OverflowValue existing = records.overflow(handle);
-      created.bytes = existing.bytes;
+      created.bytes = existing.recall();
       created.length = existing.length;
       created.collection = existing.collection;
       created.softMs = existing.softMs;
@@ -257,6 +259,11 @@ final class Database implements Keyspace {
   @Override
   public byte[] array(long handle) {
     return strings.array(handle);
+  }
+
+  @Override
+  public @Nullable Loan lend(long handle) {
+    return records.isInline(handle) ? null : records.overflow(handle).lend();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.trimaran.cache.core.store;
 
+import dev.trimaran.cache.core.model.Loan;
 import dev.trimaran.cache.core.store.keyspace.CollectionValue;
 import dev.trimaran.cache.core.store.packed.Bytes;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,10 @@ final class OverflowValue {
   byte[] bytes = new byte[0];
 
   int length;
+
+  /** The loan of {@link #bytes} to replies, or null. */
+  private @Nullable Loan loan;
+
   @Nullable CollectionValue collection;
 
   /** The time at which the value becomes stale, or -1 if it has no soft TTL. */
@@ -32,6 +37,22 @@ final class OverflowValue {
 
   /** The size in bytes at which the store's listener is next notified that this value has grown. */
   long nextReportBytes;
+
+  Loan lend() {
+    if (loan == null) {
+      loan = new Loan(bytes);
+    }
+    return loan;
+  }
+
+  /** Returns {@link #bytes}, which may then be modified or replaced. */
+  byte[] recall() {
+    if (loan != null) {
+      loan.recall();
+      loan = null;
+    }
+    return bytes;
+  }
 
   /** Computes the current memory usage, in bytes. */
   long computeBytes(MemoryTracker memory) {

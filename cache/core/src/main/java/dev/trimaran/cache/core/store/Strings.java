@@ -104,7 +104,7 @@ final class Strings {
   }
 
   byte[] array(long handle) {
-    return records.isInline(handle) ? records.array(handle) : records.overflow(handle).bytes;
+    return records.isInline(handle) ? records.array(handle) : records.overflow(handle).recall();
   }
 
   int offset(long handle) {
@@ -174,7 +174,7 @@ final class Strings {
   }
 
   private void resizeOverflow(OverflowValue overflow, int length) {
-    byte[] before = overflow.bytes;
+    byte[] before = overflow.recall();
     int kept = Math.min(length, overflow.length);
     if (length > before.length || length < before.length / 4) {
       overflow.bytes = new byte[capacityFor(length)];

@@ -184,14 +184,15 @@ public final class CacheListener {
         .childOption(ChannelOption.TCP_NODELAY, true)
         // Keep the socket open after a half-close. Connection closes it later.
         .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
-        .childOption(
-            ChannelOption.RCVBUF_ALLOCATOR, // Netty 4.1 has only this name.
-            new ReadSizes(heap))
         .childHandler(
             new ChannelInitializer<Channel>() {
               @Override
               protected void initChannel(Channel channel) {
                 onAccept.accept(channel);
+                Connection connection = channel.pipeline().get(Connection.class);
+                if (connection != null) {
+                  channel.config().setRecvByteBufAllocator(new ReadSizes(heap, connection));
+                }
               }
             });
   }

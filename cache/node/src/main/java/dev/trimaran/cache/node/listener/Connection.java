@@ -31,6 +31,10 @@ import org.jspecify.annotations.Nullable;
 public final class Connection extends ChannelInboundHandlerAdapter {
 
   private static final int SEND_THRESHOLD_BYTES = 64 * 1024;
+
+  /** Chunks need no contiguous array, so more of them are collected for one system call. */
+  private static final int CHUNKED_THRESHOLD_BYTES = 192 * 1024;
+
   private static final int MAX_PAUSED_INPUT_BYTES = 64 * 1024;
 
   /** A client that holds buffers makes progress whenever it transfers this many bytes. */
@@ -149,6 +153,10 @@ public final class Connection extends ChannelInboundHandlerAdapter {
       checksWithoutProgress = 0;
     }
     return checksWithoutProgress;
+  }
+
+  int awaitedBytes() {
+    return received.awaitedBytes();
   }
 
   void endDelay() {
@@ -423,7 +431,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     HeapShare heap = listener.heap();
     long chunkBytes = heap.chunkBytes();
     blocked = !listener.commands().request(this, request);
-    if (reply.length() >= SEND_THRESHOLD_BYTES
+    if (reply.length() >= (reply.isContiguous() ? SEND_THRESHOLD_BYTES : CHUNKED_THRESHOLD_BYTES)
         || reply.hasOverflowed()
         || (reply.length() > Reply.INITIAL_BYTES / 2 && heap.isTight())) {
       sendBurst();

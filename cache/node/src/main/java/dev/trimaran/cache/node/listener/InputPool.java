@@ -12,8 +12,15 @@ final class InputPool {
 
   private static final int MAX_SPARE = 64;
 
+  /** The room after a long argument, for the bytes that arrive in the same read as its end. */
+  private static final int SLACK_BYTES = 64 << 10;
+
   private final HeapShare heap;
   private final ArrayDeque<Input> spare = new ArrayDeque<>();
+
+  /** The arrays of long requests, which are kept apart so that short requests do not hold them. */
+  private final ArrayDeque<byte[]> spareArrays = new ArrayDeque<>();
+
   private int minSpare;
   private long spareBytes;
   private long lentBytes;
@@ -41,7 +48,31 @@ final class InputPool {
     return lentBytes > heap.spareBytes();
   }
 
+  /**
+   * Gives a buffer its final size for a long argument at once, which avoids the copies of repeated
+   * doubling. A client may never send the rest, so this uses only the memory for unused capacity.
+   */
+  void enlarge(Input input, int finalBytes) {
+    long size = (long) finalBytes + SLACK_BYTES;
+    if (size <= Input.MAX_RETAINED_BYTES
+        || lentBytes + size > heap.spareBytes() / 4 * 3
+        || 4 * size > heap.availableBytes()) {
+      return;
+    }
+    byte[] array = spareArrays.pollLast();
+    spareBytes -= array == null ? 0 : array.length;
+    if (array == null || array.length < finalBytes || array.length > size + size / 3) {
+      array = new byte[(int) size];
+    }
+    input.moveTo(array);
+  }
+
   void release(Input input) {
+    if (input.capacity() > Input.MAX_RETAINED_BYTES
+        && spareBytes + input.capacity() < heap.spareBytes() / 2) {
+      spareBytes += input.capacity();
+      spareArrays.addLast(input.array());
+    }
     input.reset();
     if (spare.size() < MAX_SPARE && spareBytes < heap.spareBytes() / 2) {
       spareBytes += input.capacity();
@@ -49,8 +80,13 @@ final class InputPool {
     }
   }
 
-  /** Frees the buffers that were not needed since the last call. */
+  /**
+   * Frees the arrays of long requests, and the buffers that were not needed since the last call.
+   */
   void trim() {
+    while (!spareArrays.isEmpty()) {
+      spareBytes -= spareArrays.removeLast().length;
+    }
     for (; minSpare > 0; minSpare--) {
       spareBytes -= spare.removeFirst().capacity();
     }
@@ -58,6 +94,6 @@ final class InputPool {
   }
 
   int size() {
-    return spare.size();
+    return spare.size() + spareArrays.size();
   }
 }

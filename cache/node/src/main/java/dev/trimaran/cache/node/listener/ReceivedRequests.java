@@ -52,6 +52,13 @@ final class ReceivedRequests {
     return input == null ? 0 : input.length();
   }
 
+  /** Returns how many bytes of the incomplete request are missing and already have room. */
+  int awaitedBytes() {
+    return input == null
+        ? 0
+        : Math.clamp(parser.incompleteBytes(), input.length(), input.capacity()) - input.length();
+  }
+
   long heldBytes() {
     return heldBytes;
   }
@@ -60,6 +67,9 @@ final class ReceivedRequests {
     Input into = input == null ? pool.borrow() : input;
     input = into;
     int length = read.readableBytes();
+    if (length > into.capacity() - into.length() && parser.expectedBytes() > into.capacity()) {
+      pool.enlarge(into, parser.expectedBytes());
+    }
     int capacity = into.capacityWith(length, parser.expectedBytes());
     long growth =
         parser.nextGrowthBytes()

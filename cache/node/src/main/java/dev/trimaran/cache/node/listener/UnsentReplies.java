@@ -104,14 +104,15 @@ final class UnsentReplies {
 
   private void drain() {
     while (queuedBytes > 0 && pendingBytes == 0) {
-      int size = (int) Math.min(queuedBytes, pieceBytes());
+      // Pieces of equal size avoid a separate packet for the last few bytes.
+      int size = (int) Math.ceilDiv(queuedBytes, Math.ceilDiv(queuedBytes, pieceBytes()));
       ByteBuf piece = channel.alloc().directBuffer(size);
       while (piece.readableBytes() < size) {
-        byte[] first = queue.getFirst().bytes();
-        int length = Math.min(first.length - offset, size - piece.readableBytes());
-        piece.writeBytes(first, offset, length);
+        Chunk first = queue.getFirst();
+        int length = Math.min(first.length() - offset, size - piece.readableBytes());
+        piece.writeBytes(first.array(), first.offset() + offset, length);
         offset += length;
-        if (offset == first.length) {
+        if (offset == first.length()) {
           offset = 0;
           queue.removeFirst().release();
         }

@@ -34,6 +34,11 @@ final class PersistenceJournal implements Journal {
   }
 
   @Override
+  public boolean isRecording() {
+    return persistence != null && persistence.isLogging();
+  }
+
+  @Override
   public void append(int database, Arguments request) {
     if (persistence != null && databases != null) {
       persistence.append(databases.now(), database, request);

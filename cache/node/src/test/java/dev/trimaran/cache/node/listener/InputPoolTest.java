@@ -1,6 +1,7 @@
 package dev.trimaran.cache.node.listener;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import dev.trimaran.cache.core.protocol.resp.Input;
@@ -33,6 +34,30 @@ final class InputPoolTest {
   void theirNumberIsBounded() {
     lend(100);
     assertEquals(64, inputs.size());
+  }
+
+  @Test
+  void reusesTheArrayOfALongRequestOnlyForAnotherLongRequest() {
+    Input input = inputs.borrow();
+    inputs.enlarge(input, 400_000);
+    byte[] array = input.array();
+    inputs.release(input);
+    Input next = inputs.borrow();
+    assertNotSame(array, next.array());
+    inputs.enlarge(next, 400_100);
+    assertSame(array, next.array());
+    inputs.release(next);
+    inputs.trim();
+    assertEquals(1, inputs.size());
+  }
+
+  @Test
+  void allocatesNothingInAdvanceWhileConnectionsHoldMuchMemory() {
+    inputs.count(HeapShare.whole().spareBytes());
+    Input input = inputs.borrow();
+    byte[] array = input.array();
+    inputs.enlarge(input, 400_000);
+    assertSame(array, input.array());
   }
 
   private void lend(int count) {

@@ -98,7 +98,7 @@ final class LeaseRequests {
     if (handle == Keyspace.ABSENT) {
       call.reply().nil();
     } else {
-      call.reply().bulk(keys.array(handle), keys.offset(handle), keys.length(handle));
+      call.replyString(handle, 0, keys.length(handle));
     }
     if (granted == null) {
       call.reply().nil();

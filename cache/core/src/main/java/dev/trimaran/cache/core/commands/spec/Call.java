@@ -5,6 +5,7 @@ import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandErrors;
 import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.model.KeyEvent;
+import dev.trimaran.cache.core.model.Loan;
 import dev.trimaran.cache.core.model.ValueType;
 import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.core.protocol.session.Session;
@@ -37,8 +38,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Call {
 
-  /** The size up to which a reply is written without a check, and a request may stay referenced. */
+  /** The size up to which a reply is written without a check. */
   private static final int SMALL_BYTES = 64 << 10;
+
+  /** A request's array may stay referenced up to this size, which covers a pipeline's buffer. */
+  private static final int MAX_RETAINED_BYTES = 256 << 10;
 
   private final ValueLimits limits;
   private final CommandMemory memory;
@@ -109,7 +113,7 @@ public final class Call {
   public void end() {
     memory.release();
     mayInsert = false;
-    if (arguments.array().length > SMALL_BYTES) {
+    if (arguments.array().length > MAX_RETAINED_BYTES) {
       arguments = noArguments;
       element.of(arguments.array());
       elementValue.of(arguments.array());
@@ -177,6 +181,16 @@ public final class Call {
 
   public Reply reply() {
     return reply;
+  }
+
+  /** Writes a range of a stored string as a bulk string. */
+  public void replyString(long handle, int from, int length) {
+    Loan loan = length < Loan.MIN_BYTES ? null : keys.lend(handle);
+    if (loan == null) {
+      reply.bulk(keys.array(handle), keys.offset(handle) + from, length);
+    } else {
+      reply.bulk(loan, from, length);
+    }
   }
 
   /** Returns the database that the session has selected. */
@@ -345,6 +359,11 @@ public final class Call {
 
   public long dirty() {
     return dirty;
+  }
+
+  /** Returns false if journaled requests are discarded, so that a command need not build one. */
+  public boolean hasJournal() {
+    return effects.hasJournal();
   }
 
   /** Journals the given request instead of the client's request. May be called more than once. */

@@ -66,4 +66,9 @@ public interface Effects {
    * append-only log and to replicas.
    */
   void journal(int database, Arguments request);
+
+  /** Returns false if journaled requests are discarded. */
+  default boolean hasJournal() {
+    return true;
+  }
 }

@@ -35,8 +35,7 @@ final class GetSetCommands {
     if (handle == Keyspace.ABSENT) {
       call.reply().nil();
     } else {
-      Keyspace keys = call.keys();
-      call.reply().bulk(keys.array(handle), keys.offset(handle), keys.length(handle));
+      call.replyString(handle, 0, call.keys().length(handle));
     }
   }
 
@@ -262,6 +261,9 @@ final class GetSetCommands {
   }
 
   private static void journalSet(Call call, int key, int value, long expiryTime) {
+    if (!call.hasJournal()) {
+      return;
+    }
     Arguments args = call.arguments();
     call.journal(
         expiryTime == Keyspace.NO_EXPIRY

@@ -62,8 +62,7 @@ final class StringRanges {
       call.reply().bulk("");
       return;
     }
-    call.reply()
-        .bulk(keys.array(handle), keys.offset(handle) + (int) first, (int) (last - first + 1));
+    call.replyString(handle, (int) first, (int) (last - first + 1));
   }
 
   void set(Call call) {

@@ -1,6 +1,8 @@
 package dev.trimaran.cache.core.protocol.reply;
 
-import dev.trimaran.cache.core.model.LittleEndian;
+import dev.trimaran.base.codec.Digests;
+import dev.trimaran.cache.core.model.Loan;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -12,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * message for many recipients is shared regardless of the command or the node that produced it.
  *
  * <p>Finding an equal chunk costs a pass over its bytes. A reply therefore uses a private array as
- * long as that array and the total of all such arrays are small.
+ * long as that array and the total of all such arrays are small. A long stored string is not copied
+ * at all while the total of such strings is small: its chunk refers to a {@link Loan}.
  */
 public final class Chunks {
 
@@ -22,24 +25,80 @@ public final class Chunks {
   /** The memory of a chunk's objects and of its entry in {@link #byHash}. */
   private static final int OVERHEAD_BYTES = 120;
 
-  private static final long HASH_MULTIPLIER = 0x9E3779B97F4A7C15L;
+  /** Loans may use this many times the memory of private arrays. */
+  private static final int LOAN_FACTOR = 2;
 
   /** A part of one or more replies. Each holder must release it once. */
-  public final class Chunk {
+  public sealed interface Chunk {
+    /** Returns the array with the contents. It must not be modified or kept. */
+    byte[] array();
+
+    int offset();
+
+    int length();
+
+    void release();
+  }
+
+  private final class Borrowed implements Chunk {
+    private final Loan loan;
+    private final int offset;
+    private final int length;
+
+    private Borrowed(Loan loan, int offset, int length) {
+      this.loan = loan;
+      this.offset = offset;
+      this.length = length;
+    }
+
+    @Override
+    public byte[] array() {
+      return loan.array();
+    }
+
+    @Override
+    public int offset() {
+      return offset;
+    }
+
+    @Override
+    public int length() {
+      return length;
+    }
+
+    @Override
+    public void release() {
+      loan.release();
+      countBorrowed(-borrowingBytes(loan));
+    }
+  }
+
+  private final class Copied implements Chunk {
     private final byte[] bytes;
     private final long hash;
     private int holders;
 
-    private Chunk(byte[] bytes, long hash) {
+    private Copied(byte[] bytes, long hash) {
       this.bytes = bytes;
       this.hash = hash;
     }
 
-    /** Returns the contents, which must not be modified. */
-    public byte[] bytes() {
+    @Override
+    public byte[] array() {
       return bytes;
     }
 
+    @Override
+    public int offset() {
+      return 0;
+    }
+
+    @Override
+    public int length() {
+      return bytes.length;
+    }
+
+    @Override
     public void release() {
       holders--;
       count(-REFERENCE_BYTES);
@@ -52,9 +111,10 @@ public final class Chunks {
 
   private final ClientBudget budget;
   private final long maxPrivateBytes;
-  private final Map<Long, Chunk> byHash = new HashMap<>();
+  private final Map<Long, Copied> byHash = new HashMap<>();
   private long usedBytes;
   private long privateBytes;
+  private long borrowedBytes;
 
   /**
    * Creates an empty set of chunks.
@@ -87,12 +147,12 @@ public final class Chunks {
   /** Returns a chunk with the given contents, or null if {@code hasRoom} denies its memory. */
   @Nullable Chunk acquire(byte[] array, int from, int to, LongPredicate hasRoom) {
     long hash = hash(array, from, to);
-    Chunk chunk = byHash.get(hash);
+    Copied chunk = byHash.get(hash);
     if (chunk == null || !Arrays.equals(chunk.bytes, 0, chunk.bytes.length, array, from, to)) {
       if (!hasRoom.test((long) OVERHEAD_BYTES + to - from)) {
         return null;
       }
-      chunk = new Chunk(Arrays.copyOfRange(array, from, to), hash);
+      chunk = new Copied(Arrays.copyOfRange(array, from, to), hash);
       byHash.put(hash, chunk);
       count(OVERHEAD_BYTES + ClientBudget.arrayBytes(chunk.bytes.length));
     } else if (budget.isTight() && !budget.hasRoomForSmall(REFERENCE_BYTES)) {
@@ -108,7 +168,37 @@ public final class Chunks {
     return chunk;
   }
 
-  private void hold(Chunk chunk) {
+  /**
+   * Returns whether a reply should refer to a loan. The total is limited because a loan is freed
+   * only after its last byte has been sent, and is not shared with the next version of its string.
+   */
+  boolean mayBorrow(Loan loan, int length) {
+    long bytes = borrowingBytes(loan);
+    boolean isWorthwhile =
+        loan.isHeld()
+            || (length >= loan.array().length / 2
+                && (borrowedBytes + bytes) / LOAN_FACTOR < maxPrivateBytes
+                && !budget.isTight());
+    return isWorthwhile && budget.hasRoom(bytes);
+  }
+
+  Chunk borrow(Loan loan, int offset, int length) {
+    countBorrowed(borrowingBytes(loan));
+    loan.hold();
+    return new Borrowed(loan, offset, length);
+  }
+
+  /** Returns the memory that one more holder of a loan adds. */
+  private static long borrowingBytes(Loan loan) {
+    return OVERHEAD_BYTES + (loan.isHeld() ? 0 : ClientBudget.arrayBytes(loan.array().length));
+  }
+
+  private void countBorrowed(long bytes) {
+    borrowedBytes += bytes;
+    count(bytes);
+  }
+
+  private void hold(Copied chunk) {
     chunk.holders++;
     count(REFERENCE_BYTES);
   }
@@ -118,15 +208,9 @@ public final class Chunks {
     budget.add(bytes);
   }
 
+  /** Processors compute this checksum in hardware. A collision only prevents sharing. */
   private static long hash(byte[] array, int from, int to) {
-    long hash = to - from;
-    int at = from;
-    for (; at <= to - Long.BYTES; at += Long.BYTES) {
-      hash = Long.rotateLeft(hash, 29) * HASH_MULTIPLIER + LittleEndian.getLong(array, at);
-    }
-    for (; at < to; at++) {
-      hash = hash * HASH_MULTIPLIER + array[at];
-    }
-    return hash;
+    return ((long) (to - from) << Integer.SIZE)
+        + Digests.crc32c(ByteBuffer.wrap(array, from, to - from));
   }
 }

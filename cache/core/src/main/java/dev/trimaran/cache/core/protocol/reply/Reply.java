@@ -1,6 +1,7 @@
 package dev.trimaran.cache.core.protocol.reply;
 
 import dev.trimaran.cache.core.model.CommandException;
+import dev.trimaran.cache.core.model.Loan;
 import dev.trimaran.cache.core.protocol.text.Numbers;
 import java.nio.charset.StandardCharsets;
 import java.util.function.LongPredicate;
@@ -14,6 +15,7 @@ import java.util.function.LongPredicate;
 public final class Reply extends ReplyBuffer {
 
   private static final double MAX_PLAIN_INTEGER = 1e17;
+  private static final int MAX_HEADER_BYTES = Numbers.MAX_DIGITS + 3;
   private static final byte[] OK = ascii("+OK\r\n");
   private static final byte[] QUEUED = ascii("+QUEUED\r\n");
   private static final byte[] NULL = ascii("_\r\n");
@@ -106,8 +108,21 @@ public final class Reply extends ReplyBuffer {
   }
 
   public void bulk(byte[] bytes, int offset, int size) {
+    if (fitsInTail((long) size + MAX_HEADER_BYTES + 2)) {
+      int at = putHeader((byte) '$', size);
+      System.arraycopy(bytes, offset, tail, at, size);
+      tailLength = putEnd(at + size);
+      return;
+    }
     header((byte) '$', size);
     raw(bytes, offset, size);
+    end();
+  }
+
+  /** Writes a range of a stored string, without copying it if possible. */
+  public void bulk(Loan loan, int offset, int size) {
+    header((byte) '$', size);
+    raw(loan, offset, size);
     end();
   }
 
@@ -226,18 +241,27 @@ public final class Reply extends ReplyBuffer {
   }
 
   private void header(byte kind, long value) {
-    if (reserve(Numbers.MAX_DIGITS + 3)) {
-      tail[tailLength++] = kind;
-      tailLength += Numbers.write(value, tail, tailLength);
-      tail[tailLength++] = '\r';
-      tail[tailLength++] = '\n';
+    if (reserve(MAX_HEADER_BYTES)) {
+      tailLength = putHeader(kind, value);
     }
+  }
+
+  /** Writes a header after the contents of the tail, and returns the position after the header. */
+  private int putHeader(byte kind, long value) {
+    int at = tailLength;
+    tail[at] = kind;
+    return putEnd(at + 1 + Numbers.write(value, tail, at + 1));
+  }
+
+  private int putEnd(int at) {
+    tail[at] = '\r';
+    tail[at + 1] = '\n';
+    return at + 2;
   }
 
   private void end() {
     if (reserve(2)) {
-      tail[tailLength++] = '\r';
-      tail[tailLength++] = '\n';
+      tailLength = putEnd(tailLength);
     }
   }
 }

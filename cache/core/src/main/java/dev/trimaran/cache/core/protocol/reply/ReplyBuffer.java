@@ -1,5 +1,6 @@
 package dev.trimaran.cache.core.protocol.reply;
 
+import dev.trimaran.cache.core.model.Loan;
 import dev.trimaran.cache.core.protocol.reply.Chunks.Chunk;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -193,11 +194,14 @@ public abstract sealed class ReplyBuffer permits Reply {
     byte[] copy = new byte[to - from];
     int end = length();
     for (int i = chunks.size(); end > from; i--) {
-      byte[] part = i == chunks.size() ? tail : chunks.get(i).bytes();
-      int start = end - (i == chunks.size() ? tailLength : part.length);
+      boolean isTail = i == chunks.size();
+      byte[] part = isTail ? tail : chunks.get(i).array();
+      int offset = isTail ? 0 : chunks.get(i).offset();
+      int start = end - (isTail ? tailLength : chunks.get(i).length());
       int first = Math.max(from, start);
       if (first < to) {
-        System.arraycopy(part, first - start, copy, first - from, Math.min(to, end) - first);
+        System.arraycopy(
+            part, offset + first - start, copy, first - from, Math.min(to, end) - first);
       }
       end = start;
     }
@@ -206,8 +210,8 @@ public abstract sealed class ReplyBuffer permits Reply {
 
   public final void writeTo(Sink sink) {
     for (int i = 0; i < chunks.size(); i++) {
-      byte[] bytes = chunks.get(i).bytes();
-      sink.accept(bytes, 0, bytes.length);
+      Chunk chunk = chunks.get(i);
+      sink.accept(chunk.array(), chunk.offset(), chunk.length());
     }
     sink.accept(tail, 0, tailLength);
   }
@@ -267,6 +271,19 @@ public abstract sealed class ReplyBuffer permits Reply {
     } else if (startChunk(size)) {
       spill(bytes, offset, size);
     }
+  }
+
+  final void raw(Loan loan, int offset, int size) {
+    if (store == null || !store.mayBorrow(loan, size)) {
+      raw(loan.array(), offset, size);
+    } else if (startChunk(size)) {
+      addChunk(store.borrow(loan, offset, size));
+    }
+  }
+
+  /** Returns whether this many bytes may be written to the tail as it is. */
+  final boolean fitsInTail(long size) {
+    return size <= tail.length - tailLength && isWithinLimit((int) size);
   }
 
   /** Makes room for a few bytes in the tail. Returns false if the buffer has overflowed. */
@@ -364,7 +381,7 @@ public abstract sealed class ReplyBuffer permits Reply {
 
   private void addChunk(Chunk chunk) {
     chunks.add(chunk);
-    chunkedLength += chunk.bytes().length;
+    chunkedLength += chunk.length();
   }
 
   private Chunk chunk(byte[] array, int from, int to) {
@@ -384,14 +401,15 @@ public abstract sealed class ReplyBuffer permits Reply {
     int start = chunkedLength;
     while (start > position) {
       index--;
-      start -= chunks.get(index).bytes().length;
+      start -= chunks.get(index).length();
     }
     if (start == position) {
       return index;
     }
     Chunk whole = chunks.get(index);
-    chunks.set(index, chunk(whole.bytes(), 0, position - start));
-    chunks.add(index + 1, chunk(whole.bytes(), position - start, whole.bytes().length));
+    int middle = whole.offset() + position - start;
+    chunks.set(index, chunk(whole.array(), whole.offset(), middle));
+    chunks.add(index + 1, chunk(whole.array(), middle, whole.offset() + whole.length()));
     whole.release();
     return index + 1;
   }

@@ -12,7 +12,10 @@ import java.util.Arrays;
 public final class Input {
 
   private static final int INITIAL_BYTES = 16 * 1024;
-  private static final int MAX_RETAINED_BYTES = 256 * 1024;
+
+  /** The maximum size of an array that {@link #reset} keeps. */
+  public static final int MAX_RETAINED_BYTES = 256 * 1024;
+
   private static final int MAX_BYTES = Integer.MAX_VALUE - 8;
 
   private byte[] array = new byte[INITIAL_BYTES];
@@ -67,11 +70,15 @@ public final class Input {
     if (array.length - end >= bytes) {
       return;
     }
-    int length = end - start;
-    long needed = (long) length + bytes;
+    long needed = (long) length() + bytes;
     Checks.that(needed <= MAX_BYTES, "the input of a connection must fit in an array");
     int capacity = capacityWith(bytes, finalSize);
-    byte[] target = capacity == array.length ? array : new byte[capacity];
+    moveTo(capacity == array.length ? array : new byte[capacity]);
+  }
+
+  /** Moves the unconsumed bytes to the start of an array, which becomes the buffer. */
+  public void moveTo(byte[] target) {
+    int length = length();
     System.arraycopy(array, start, target, 0, length);
     array = target;
     start = 0;

@@ -1,8 +1,10 @@
 package dev.trimaran.cache.core.store.keyspace;
 
 import dev.trimaran.cache.core.model.Arguments;
+import dev.trimaran.cache.core.model.Loan;
 import dev.trimaran.cache.core.model.ValueType;
 import dev.trimaran.cache.core.store.packed.View;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One numbered database. A keyspace must be used by a single thread.
@@ -93,6 +95,11 @@ public interface Keyspace {
    * place.
    */
   byte[] array(long handle);
+
+  /** Lends the entry's string to a reply. Returns null if the string has no array of its own. */
+  default @Nullable Loan lend(long handle) {
+    return null;
+  }
 
   int offset(long handle);
 
