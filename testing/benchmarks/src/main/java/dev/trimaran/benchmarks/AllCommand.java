@@ -107,7 +107,12 @@ final class AllCommand implements Callable<Integer> {
               "--rows=SET,GET,ZADD,SCRIPT;--pipeline=1,16;--pipelined=SET,GET;--value=64;--growth",
               "--seconds=2",
               "--keys=20000"),
-          new Preset("embedded", EmbeddedCommand::new, "", "--first=0;--seconds=1", ""),
+          new Preset(
+              "embedded",
+              EmbeddedCommand::new,
+              "",
+              "--first=0;--seconds=1;--max-warm-up=25",
+              "--hits-only"),
           new Preset("raft", RaftCommand::new, "", "--first=0;--seconds=2", ""),
           new Preset("restart", RestartCommand::new, "--nodes=1", "", ""));
 

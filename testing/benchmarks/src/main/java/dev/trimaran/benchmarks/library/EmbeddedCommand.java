@@ -6,6 +6,7 @@ import dev.trimaran.benchmarks.library.child.TrimaranCache;
 import dev.trimaran.benchmarks.report.Metric;
 import dev.trimaran.benchmarks.report.Row;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -15,7 +16,7 @@ import picocli.CommandLine.Option;
     name = "embedded",
     mixinStandardHelpOptions = true,
     description =
-        "Compares hits in the embedded cache with Caffeine. Programs: trimaran, released, caffeine.",
+        "Compares the embedded cache with Caffeine. Programs: trimaran, released, caffeine.",
     footer = {"", "Example:", "  trimaran bench embedded --first 3 --threads 1,8"})
 public final class EmbeddedCommand extends LibraryCommand {
 
@@ -23,8 +24,17 @@ public final class EmbeddedCommand extends LibraryCommand {
       names = "--threads",
       paramLabel = "N",
       split = ",",
-      description = "Comma-separated list of thread counts (default: 1,4).")
+      description = "Comma-separated list of thread counts for hits and puts (default: 1,4).")
   private List<Integer> threads = List.of(1, 4);
+
+  @Option(names = "--hits-only", description = "Omit misses, puts and loads.")
+  private boolean hitsOnly;
+
+  private record Workload(String operation, int threads) {
+    Row row() {
+      return Row.of(operation + ", " + Row.count(threads, "thread"), Metric.PER_SECOND);
+    }
+  }
 
   public EmbeddedCommand() {
     super(TrimaranCache.class, List.of(new Library("caffeine", "caffeine", "CaffeineCache")));
@@ -33,17 +43,30 @@ public final class EmbeddedCommand extends LibraryCommand {
   @Override
   protected List<Row> rows() {
     requireRange("--threads", threads, 1, 1_000);
-    return threads.stream().map(this::row).toList();
+    return workloads().stream().map(Workload::row).toList();
   }
 
   @Override
   void measure(String program, ChildJvm child, Turn turn) throws IOException, InterruptedException {
     turn.markReady();
-    turn.measure(threads, this::row, child::measure);
+    turn.measure(
+        workloads(),
+        Workload::row,
+        (workload, ramp, window, probe) -> {
+          child.ask(workload.operation());
+          return child.measure(workload.threads(), ramp, window, probe);
+        });
   }
 
-  private Row row(int concurrency) {
-    return Row.of("hit, " + Row.count(concurrency, "thread"), Metric.PER_SECOND);
+  private List<Workload> workloads() {
+    List<Workload> all = new ArrayList<>();
+    threads.forEach(count -> all.add(new Workload("hit", count)));
+    if (!hitsOnly) {
+      all.add(new Workload("miss", 1));
+      threads.forEach(count -> all.add(new Workload("put", count)));
+      all.add(new Workload("load", 1));
+    }
+    return all;
   }
 
   @Override
@@ -53,7 +76,7 @@ public final class EmbeddedCommand extends LibraryCommand {
 
   @Override
   protected String method() {
-    return "Uniformly random reads of 10,000 String keys with 64-character String values. Both caches"
-        + " have a size limit, and every entry has a TTL.";
+    return "Uniformly random use of 10,000 String keys with 64-character String values. Both caches"
+        + " have a size limit, and every entry has a TTL. Each load adds a new key to a full cache.";
   }
 }

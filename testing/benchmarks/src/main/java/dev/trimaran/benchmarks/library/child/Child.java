@@ -21,7 +21,10 @@ public final class Child {
 
   /** The load, which determines the form of the adapter. */
   public enum Kind {
-    /** The constructor takes a map of entries and their TTL. The function returns a key's value. */
+    /**
+     * The constructor takes a map of entries and their TTL. The adapter has the public methods of
+     * {@link TrimaranCache}.
+     */
     CACHE(0),
     /**
      * The constructor takes a directory and three ports, and returns when a leader is elected. The
@@ -75,7 +78,7 @@ public final class Child {
     List<Integer> ports = Stream.of(args).skip(3).map(Integer::valueOf).toList();
     Load load =
         switch (Kind.valueOf(args[0])) {
-          case CACHE -> new Hits(adapter);
+          case CACHE -> new CacheOperations(adapter);
           case RAFT -> new Proposals(adapter, Path.of(args[2]), ports);
           case SPRING -> new CachedCalls(adapter);
           case API ->
