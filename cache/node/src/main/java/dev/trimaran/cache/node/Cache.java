@@ -8,7 +8,6 @@ import dev.trimaran.base.random.SeededRandomness;
 import dev.trimaran.base.value.KeyValueCache;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.node.execution.DirectReads;
-import dev.trimaran.cache.node.execution.DirectReads.Hit;
 import dev.trimaran.cache.node.execution.DirectReads.Kind;
 import dev.trimaran.cache.node.execution.Inside;
 import dev.trimaran.cache.node.model.CacheStats;
@@ -190,14 +189,17 @@ public final class Cache<K, V> implements KeyValueCache<K, V>, AutoCloseable {
     return read(keys.encode(key));
   }
 
+  @SuppressWarnings("unchecked") // The result is a String only if the values are.
   private Optional<V> read(byte[] name) {
-    Hit hit = directReads.read(database, name, Kind.VALUE);
-    if (hit == null) {
+    Object found =
+        directReads.read(database, name, values instanceof StringCodec ? Kind.TEXT : Kind.VALUE);
+    if (found == null) {
       return value(execute(GET, name));
     }
-    return hit == DirectReads.MISS
-        ? Optional.empty()
-        : Optional.ofNullable(values.decode(hit.value()));
+    if (found == DirectReads.MISS) {
+      return Optional.empty();
+    }
+    return Optional.ofNullable(found instanceof byte[] bytes ? values.decode(bytes) : (V) found);
   }
 
   /**
@@ -242,10 +244,9 @@ public final class Cache<K, V> implements KeyValueCache<K, V>, AutoCloseable {
     }
     Lifetime lifetime = Lifetime.of(softTtl, ttl);
     byte[] name = keys.encode(key);
-    Hit hit = directReads.read(database, name, Kind.FRESH_VALUE);
-    return hit == null
-        ? singleFlight.getOrRefresh(name, lifetime, () -> loader.apply(key))
-        : values.decode(hit.value());
+    return directReads.read(database, name, Kind.FRESH_VALUE) instanceof byte[] bytes
+        ? values.decode(bytes)
+        : singleFlight.getOrRefresh(name, lifetime, () -> loader.apply(key));
   }
 
   private V load(K key, Optional<Duration> ttl, Function<? super K, ? extends V> loader) {
@@ -360,8 +361,10 @@ public final class Cache<K, V> implements KeyValueCache<K, V>, AutoCloseable {
   @Override
   public Optional<Duration> timeToLive(K key) {
     byte[] name = keys.encode(key);
-    Hit hit = directReads.read(database, name, Kind.TTL);
-    long ms = hit == null ? ReplyReader.integer(execute(ascii("PTTL"), name)) : hit.ttlMs();
+    long ms =
+        directReads.read(database, name, Kind.TTL) instanceof Long found
+            ? found
+            : ReplyReader.integer(execute(ascii("PTTL"), name));
     return ms < 0 ? Optional.empty() : Optional.of(Duration.ofMillis(ms));
   }
 

@@ -2,7 +2,6 @@ package dev.trimaran.cache.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimaran.base.codec.Utf8;
 import java.nio.ByteBuffer;
 
 /** Creates {@linkplain dev.trimaran.base.value.Codec codecs} that need no JSON library. */
@@ -20,17 +19,7 @@ public interface Codec<T> extends dev.trimaran.base.value.Codec<T> {
 
   /** Returns a codec for strings, encoded as UTF-8. It rejects an unpaired surrogate. */
   static Codec<String> strings() {
-    return new Codec<>() {
-      @Override
-      public byte[] encode(String text) {
-        return Utf8.encode(text);
-      }
-
-      @Override
-      public String decode(byte[] bytes) {
-        return new String(bytes, UTF_8);
-      }
-    };
+    return StringCodec.INSTANCE;
   }
 
   /**

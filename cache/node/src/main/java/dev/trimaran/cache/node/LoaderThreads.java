@@ -4,8 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Detects deadlocks between cache loaders, the functions that compute missing values. This class
@@ -17,75 +20,70 @@ final class LoaderThreads {
 
   private static final int MAX_SHALLOW_DEPTH = 16;
 
-  /** The number of loaders on a thread's stack. An array keeps no class loader alive. */
-  private static final ThreadLocal<int[]> DEPTH = ThreadLocal.withInitial(() -> new int[1]);
+  /** A running loader, and the loader on the same thread that has requested its key. */
+  private record Load(LoaderThreads cache, byte[] key, @Nullable Load outer, int depth) {}
 
-  private final Map<ByteBuffer, Thread> loaders = new HashMap<>();
-  private final Map<Thread, ByteBuffer> waiting = new HashMap<>();
+  private static final ThreadLocal<@Nullable Load> INNERMOST = new ThreadLocal<>();
+
+  /**
+   * Maps each key whose loader is waiting to the key that it waits for. Only waiting threads can
+   * form a cycle, so other loads touch no shared state.
+   */
+  private final Map<ByteBuffer, ByteBuffer> waitsFor = new HashMap<>();
 
   /** Returns whether the current thread is inside many loaders, of any caches. */
   static boolean isDeeplyNested() {
-    return DEPTH.get()[0] > MAX_SHALLOW_DEPTH;
+    Load load = INNERMOST.get();
+    return load != null && load.depth() > MAX_SHALLOW_DEPTH;
   }
 
   /** Runs the loader of a key. */
   <T> T load(byte[] key, Supplier<T> loader) {
-    ByteBuffer name = ByteBuffer.wrap(key);
-    synchronized (this) {
-      loaders.put(name, Thread.currentThread());
-    }
-    int[] depth = DEPTH.get();
-    depth[0]++;
+    Load outer = INNERMOST.get();
+    INNERMOST.set(new Load(this, key, outer, outer == null ? 1 : outer.depth() + 1));
     try {
       return loader.get();
     } finally {
-      depth[0]--;
-      synchronized (this) {
-        loaders.remove(name);
-      }
+      INNERMOST.set(outer);
     }
   }
 
   /**
    * Waits for a key to be loaded.
    *
-   * @throws IllegalStateException if waiting would deadlock
+   * @throws IllegalStateException if this thread is loading the key, or if the key's loader waits,
+   *     directly or transitively, for a key that this thread is loading
    */
   <T> T await(byte[] key, Supplier<T> waitAction) {
-    Thread currentThread = Thread.currentThread();
+    Set<ByteBuffer> loading = keysOfCurrentThread();
     ByteBuffer name = ByteBuffer.wrap(key);
     synchronized (this) {
-      if (wouldDeadlock(name, currentThread)) {
-        throw new IllegalStateException(
-            "deadlock while loading the key '%s': its loader requests the same key from the cache,"
-                    .formatted(new String(key, UTF_8))
-                + " directly or through another loader; load that value without the cache");
+      for (ByteBuffer next = name; next != null; next = waitsFor.get(next)) {
+        if (loading.contains(next)) {
+          throw new IllegalStateException(
+              "deadlock while loading the key '%s': its loader requests the same key from the cache,"
+                      .formatted(new String(key, UTF_8))
+                  + " directly or through another loader; load that value without the cache");
+        }
       }
-      waiting.put(currentThread, name);
+      loading.forEach(each -> waitsFor.put(each, name));
     }
     try {
       return waitAction.get();
     } finally {
       synchronized (this) {
-        waiting.remove(currentThread);
+        loading.forEach(each -> waitsFor.remove(each, name));
       }
     }
   }
 
-  /**
-   * Returns whether waiting for the key would deadlock. That is the case if this thread is loading
-   * the key, or if the key's loader waits, directly or transitively, for a key that this thread is
-   * loading.
-   */
-  private boolean wouldDeadlock(ByteBuffer key, Thread currentThread) {
-    ByteBuffer next = key;
-    while (next != null) {
-      Thread loader = loaders.get(next);
-      if (loader == currentThread) {
-        return true;
+  private Set<ByteBuffer> keysOfCurrentThread() {
+    Set<ByteBuffer> keys = new HashSet<>();
+    for (Load load = INNERMOST.get(); load != null; load = load.outer()) {
+      if (load.cache() == this) {
+        keys.add(ByteBuffer.wrap(load.key()));
       }
-      next = loader == null ? null : waiting.get(loader);
     }
-    return false;
+    return keys;
   }
 }

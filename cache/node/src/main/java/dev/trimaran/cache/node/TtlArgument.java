@@ -1,7 +1,6 @@
 package dev.trimaran.cache.node;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
+import dev.trimaran.cache.core.protocol.text.Numbers;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 
@@ -21,8 +20,10 @@ final class TtlArgument {
    */
   static byte[] ms(Duration time) {
     check(time);
-    long ms = (time.compareTo(MAX_TTL) > 0 ? MAX_TTL : time).toMillis();
-    return Long.toString(Math.max(1, ms)).getBytes(US_ASCII);
+    long ms = Math.max(1, (time.compareTo(MAX_TTL) > 0 ? MAX_TTL : time).toMillis());
+    byte[] digits = new byte[Numbers.digits(ms)];
+    Numbers.write(ms, digits, 0);
+    return digits;
   }
 
   static void check(Duration time) {

@@ -46,15 +46,16 @@ public final class Arguments {
     for (byte[] part : parts) {
       total += part.length;
     }
-    Arguments result = new Arguments();
-    byte[] buffer = new byte[total];
-    result.begin(buffer);
+    Arguments result = new Arguments(new byte[total], Math.max(1, parts.length));
     int at = 0;
-    for (byte[] part : parts) {
-      System.arraycopy(part, 0, buffer, at, part.length);
-      result.add(at, part.length);
-      at += part.length;
+    for (int i = 0; i < parts.length; i++) {
+      int length = parts[i].length;
+      System.arraycopy(parts[i], 0, result.array, at, length);
+      result.offsets[i] = at;
+      result.lengths[i] = length;
+      at += length;
     }
+    result.count = parts.length;
     return result;
   }
 

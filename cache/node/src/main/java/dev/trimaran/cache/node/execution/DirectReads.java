@@ -1,5 +1,7 @@
 package dev.trimaran.cache.node.execution;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.trimaran.base.port.Clock;
 import dev.trimaran.cache.core.commands.topkeys.HotKeys;
 import dev.trimaran.cache.core.store.Store;
@@ -25,32 +27,27 @@ public final class DirectReads {
 
   /** The kinds of read, which correspond to {@code GET}, {@code GETLEASE} and {@code PTTL}. */
   public enum Kind {
-    /** Reads a string. Only this kind can return {@link #MISS}. */
+    /** Returns a string as a {@code byte[]}, or {@link #MISS}. */
     VALUE,
-    /** Reads a string whose soft TTL has not passed. */
+    /** Returns a string as a {@link String}, decoded from UTF-8, or {@link #MISS}. */
+    TEXT,
+    /** Returns a string whose soft TTL has not passed, as a {@code byte[]}. */
     FRESH_VALUE,
-    /** Reads only the TTL of an entry of any type. This does not protect it from eviction. */
+    /**
+     * Returns the remaining TTL of an entry of any type as a {@link Long}, in milliseconds, or -1
+     * if it has none. This does not protect the entry from eviction.
+     */
     TTL
   }
 
-  /**
-   * The result of a read.
-   *
-   * @param value a copy of the string, which is empty for {@link Kind#TTL}
-   * @param ttlMs the remaining TTL, or -1 if the key has none
-   */
-  public record Hit(byte[] value, long ttlMs) {}
-
-  /** The result for a missing key. Compare it by identity. */
-  public static final Hit MISS = new Hit(new byte[0], -1);
+  /** The result for a missing key. */
+  public static final Object MISS = new Object();
 
   /**
    * Longer strings are copied under the read lock. An optimistic copy would often be wasted, and
    * must not allocate a huge array because of a length that was read during a change.
    */
   private static final int MAX_OPTIMISTIC_BYTES = 64 << 10;
-
-  private static final byte[] NO_VALUE = new byte[0];
 
   private final StoreLock lock;
   private final StoreReader store;
@@ -84,31 +81,32 @@ public final class DirectReads {
     return count;
   }
 
-  /** Reads a key. Returns null if the caller must run the command. */
-  public @Nullable Hit read(int database, byte[] key, Kind kind) {
+  /**
+   * Reads a key. Returns null if the caller must run the command. The result's class depends on the
+   * {@link Kind}, because a typed wrapper would be another allocation for each hit.
+   */
+  public @Nullable Object read(int database, byte[] key, Kind kind) {
     long random = ThreadLocalRandom.current().nextLong();
     long stamp = lock.tryOptimisticRead();
     if (stamp != 0 && !isSampled(random)) {
       try {
         StoredValue found = find(database, key);
-        if (found == null) {
-          if (!answersMiss(kind)) {
-            return lock.validate(stamp) ? null : readLocked(database, key, kind, random);
-          }
-          if (lock.validate(stamp)) {
-            misses.increment();
-            return MISS;
-          }
-        } else {
-          // The stamp covers the clock, so the entry is unchanged at the moment of this time.
+        if (found != null) {
+          // The stamp covers the clock, so the entry is unchanged at the time that the clock
+          // returns.
           long nowMs = clock.currentTimeMillis();
           if (isHit(found, kind, nowMs) && !needsLock(found, kind, nowMs, random)) {
-            Hit hit = hit(found, kind, nowMs);
+            Object hit = hit(found, kind, nowMs);
             if (lock.validate(stamp)) {
               hits.increment();
               return hit;
             }
           }
+        } else if (answersMiss(kind) && lock.validate(stamp)) {
+          misses.increment();
+          return MISS;
+        } else if (lock.validate(stamp)) {
+          return null;
         }
       } catch (RuntimeException e) {
         if (lock.validate(stamp)) {
@@ -120,7 +118,8 @@ public final class DirectReads {
   }
 
   private boolean answersMiss(Kind kind) {
-    return kind == Kind.VALUE && lock.allowedReads() == StoreLock.Reads.HITS_AND_MISSES;
+    return (kind == Kind.VALUE || kind == Kind.TEXT)
+        && lock.allowedReads() == StoreLock.Reads.HITS_AND_MISSES;
   }
 
   private boolean needsLock(StoredValue found, Kind kind, long nowMs, long random) {
@@ -129,7 +128,7 @@ public final class DirectReads {
             || store.changesAccessStats(found, nowMs, (int) random));
   }
 
-  private @Nullable Hit readLocked(int database, byte[] key, Kind kind, long random) {
+  private @Nullable Object readLocked(int database, byte[] key, Kind kind, long random) {
     long stamp = lock.readLock();
     try {
       long nowMs = clock.currentTimeMillis();
@@ -190,10 +189,12 @@ public final class DirectReads {
         && !(kind == Kind.FRESH_VALUE && found.isStale(nowMs));
   }
 
-  private static Hit hit(StoredValue found, Kind kind, long nowMs) {
-    return new Hit(
-        kind == Kind.TTL ? NO_VALUE : copy(found),
-        found.expiryMs() < 0 ? -1 : found.expiryMs() - nowMs);
+  private static Object hit(StoredValue found, Kind kind, long nowMs) {
+    return switch (kind) {
+      case VALUE, FRESH_VALUE -> copy(found);
+      case TEXT -> new String(found.array(), found.offset(), found.length(), UTF_8);
+      case TTL -> found.expiryMs() < 0 ? -1 : found.expiryMs() - nowMs;
+    };
   }
 
   private static byte[] copy(StoredValue found) {

@@ -1,13 +1,16 @@
 /**
  * In-process access to a cache node. {@link dev.trimaran.cache.node.execution.Inside} sends
- * commands to the event loop. {@link dev.trimaran.cache.node.execution.DirectReads} serves the hits
- * of an embedded cache on the caller's thread instead.
+ * commands to the engine. {@link dev.trimaran.cache.node.execution.DirectReads} serves the hits and
+ * misses of an embedded cache without a command.
  *
  * <pre>{@code
- * caller:      take stamp --> look up, copy --> validate --> return the copy
+ * reader:      take stamp --> look up, copy --> validate --> return the copy
  *                                                  | the store has changed
  *                                                  +--> repeat under the read lock
- * event loop:  write lock --> one request --> unlock
+ * writer:      write lock --> one request --> unlock
+ *                 | unavailable
+ *                 +--> send the request to the event loop
+ * event loop:  keep writers out --> I/O, and requests under the write lock --> let writers in
  * }</pre>
  *
  * <p>See {@code docs/internals/cache.md} for details.

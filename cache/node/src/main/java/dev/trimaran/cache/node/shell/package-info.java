@@ -1,8 +1,8 @@
 /**
  * Runs the {@code CacheEngine}, which holds the data and executes commands, on the event loop. The
- * event loop also owns the sockets. No other thread executes commands. In an embedded cache, other
- * threads read the store directly, so the event loop changes it only under the {@link
- * dev.trimaran.cache.node.execution.StoreLock}.
+ * event loop also owns the sockets. In an embedded cache, the application's threads also execute
+ * commands, through {@link dev.trimaran.cache.node.shell.DirectCommands}. The {@link
+ * dev.trimaran.cache.node.execution.StoreLock} lets one thread do so at a time.
  *
  * <p>{@code EngineLoop} receives requests from network connections and in-process clients. A
  * request that changes data takes this path:

@@ -126,6 +126,9 @@ final class FieldExpiry implements PeriodicTask {
 
   @Override
   public long nextDeadline() {
+    if (indexes.isEmpty()) {
+      return Keyspace.NO_EXPIRY;
+    }
     long next = Keyspace.NO_EXPIRY;
     for (RankedMembers index : indexes.values()) {
       next = PeriodicTask.earlier(next, first(index, new View()));

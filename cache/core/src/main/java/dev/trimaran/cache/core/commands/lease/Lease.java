@@ -17,9 +17,13 @@ record Lease(DatabaseKey key, long token, long endMs) {
   static byte[] formatToken(long token) {
     byte[] digits = new byte[TOKEN_DIGITS];
     for (int i = 0; i < TOKEN_DIGITS; i++) {
-      digits[i] = (byte) Character.forDigit((int) (token >>> (60 - 4 * i)) & 0xF, 16);
+      digits[i] = digit(token, i);
     }
     return digits;
+  }
+
+  private static byte digit(long token, int index) {
+    return (byte) "0123456789abcdef".charAt((int) (token >>> (60 - 4 * index)) & 0xF);
   }
 
   /** Returns whether the bytes are this lease's token. Compares in constant time. */
@@ -27,10 +31,9 @@ record Lease(DatabaseKey key, long token, long endMs) {
     if (length != TOKEN_DIGITS) {
       return false;
     }
-    byte[] expected = formatToken(token);
     int difference = 0;
     for (int i = 0; i < TOKEN_DIGITS; i++) {
-      difference |= expected[i] ^ array[offset + i];
+      difference |= digit(token, i) ^ array[offset + i];
     }
     return difference == 0;
   }

@@ -31,7 +31,10 @@ public final class Leases implements PeriodicTask {
   private static final int LEASE_BYTES = 160;
 
   private static final Comparator<Lease> BY_END =
-      Comparator.comparingLong(Lease::endMs).thenComparingLong(Lease::token);
+      (one, other) ->
+          one.endMs() == other.endMs()
+              ? Long.compare(one.token(), other.token())
+              : Long.compare(one.endMs(), other.endMs());
 
   private final Map<DatabaseKey, Lease> byKey = new HashMap<>();
   private final TreeSet<Lease> byEnd = new TreeSet<>(BY_END);
