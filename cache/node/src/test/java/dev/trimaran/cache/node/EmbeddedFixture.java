@@ -17,7 +17,7 @@ final class EmbeddedFixture implements AutoCloseable, Clock {
 
   /**
    * Runs whenever a thread reads the wall clock. An optimistic read does so between taking its
-   * stamp and looking up the key.
+   * stamp and copying the value.
    */
   volatile Runnable onClockRead = () -> {};
 

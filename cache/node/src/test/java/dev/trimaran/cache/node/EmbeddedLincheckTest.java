@@ -16,6 +16,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jetbrains.lincheck.datastructures.IntGen;
 import org.jetbrains.lincheck.datastructures.Operation;
@@ -60,16 +62,49 @@ final class EmbeddedLincheckTest {
     fixture.onClockRead =
         () -> Await.pause(Duration.ofNanos(ThreadLocalRandom.current().nextLong(100_000)));
 
-    new StressOptions()
+    options(scenarios, 2, 6).actorsBefore(2).check(Operations.class);
+    options(scenarios / 3, 3, 2).actorsBefore(0).check(Loads.class);
+  }
+
+  private static StressOptions options(int scenarios, int threads, int actorsPerThread) {
+    return new StressOptions()
         .sequentialSpecification(SequentialCache.class)
-        .threads(2)
-        .actorsBefore(2)
-        .actorsPerThread(6)
+        .threads(threads)
+        .actorsPerThread(actorsPerThread)
         .actorsAfter(1)
         .iterations(scenarios)
         .invocationsPerIteration(15)
-        .minimizeFailedScenario(false)
-        .check(Operations.class);
+        .minimizeFailedScenario(false);
+  }
+
+  /**
+   * Concurrent loads of missing keys agree on one value. There are no other writes, because a write
+   * makes a concurrent load return its value without storing it.
+   */
+  @Param(name = "key", gen = IntGen.class, conf = "2:3")
+  @Param(name = "value", gen = IntGen.class, conf = "1:9")
+  public static final class Loads {
+    private final Cache<String, String> cache = Operations.fixture.cache;
+
+    public Loads() {
+      cache.clear();
+    }
+
+    @Operation
+    public String get(@Param(name = "key") int key) {
+      return cache.get("" + key).orElse(ABSENT);
+    }
+
+    @Operation
+    public String getOrLoad(@Param(name = "key") int key, @Param(name = "value") int value) {
+      return cache.getOrLoad("" + key, unused -> "" + value);
+    }
+
+    @Operation
+    public String getOrRefresh(@Param(name = "key") int key, @Param(name = "value") int value) {
+      return cache.getOrRefresh(
+          "" + key, Duration.ofHours(1), Duration.ofDays(1), unused -> "" + value);
+    }
   }
 
   /** Lincheck creates an instance for each run of a scenario. */
@@ -115,6 +150,44 @@ final class EmbeddedLincheckTest {
     @Operation
     public void put(@Param(name = "key") int key, @Param(name = "value") int value) {
       fixture.cache.put("" + key, "" + value);
+    }
+
+    @Operation
+    public boolean putIfAbsent(@Param(name = "key") int key, @Param(name = "value") int value) {
+      return fixture.cache.putIfAbsent("" + key, "" + value);
+    }
+
+    @Operation
+    public void putBoth(@Param(name = "value") int value) {
+      fixture.cache.putAll(Map.of("0", "" + value, "1", "" + value), Duration.ofDays(1));
+    }
+
+    @Operation
+    public boolean remove(@Param(name = "key") int key) {
+      return fixture.cache.remove("" + key);
+    }
+
+    @Operation
+    public boolean extendTtl(@Param(name = "key") int key) {
+      return fixture.cache.expire("" + key, Duration.ofDays(1));
+    }
+
+    @Operation
+    public String compute(@Param(name = "key") int key, @Param(name = "value") int value) {
+      return fixture
+          .cache
+          .compute("" + key, old -> Optional.of(old.orElse("") + value))
+          .orElseThrow();
+    }
+
+    @Operation
+    public void clear() {
+      fixture.cache.clear();
+    }
+
+    @Operation(nonParallelGroup = PORT)
+    public String getThroughPort(@Param(name = "key") int key) {
+      return Objects.requireNonNullElse(fixture.port.get("" + key), ABSENT);
     }
 
     @Operation(nonParallelGroup = PORT)

@@ -37,6 +37,46 @@ public final class SequentialCache {
     set(key, value);
   }
 
+  public boolean putIfAbsent(int key, int value) {
+    return keys.putIfAbsent(key, new Entry("" + value, false)) == null;
+  }
+
+  public void putBoth(int value) {
+    transaction(value);
+  }
+
+  public boolean remove(int key) {
+    return keys.remove(key) != null;
+  }
+
+  /** The new TTL is longer than any scenario. */
+  public boolean extendTtl(int key) {
+    return keys.computeIfPresent(key, (unused, old) -> new Entry(old.value(), false)) != null;
+  }
+
+  public String compute(int key, int value) {
+    append(key, value);
+    extendTtl(key);
+    return get(key);
+  }
+
+  public void clear() {
+    keys.clear();
+  }
+
+  public String getOrLoad(int key, int value) {
+    putIfAbsent(key, value);
+    return get(key);
+  }
+
+  public String getOrRefresh(int key, int value) {
+    return getOrLoad(key, value);
+  }
+
+  public String getThroughPort(int key) {
+    return get(key);
+  }
+
   public void set(int key, int value) {
     keys.put(key, new Entry("" + value, false));
   }
