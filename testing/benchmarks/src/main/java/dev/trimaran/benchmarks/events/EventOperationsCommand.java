@@ -1,26 +1,19 @@
 package dev.trimaran.benchmarks.events;
 
 import dev.trimaran.base.Checks;
-import dev.trimaran.benchmarks.events.Operation.History;
 import dev.trimaran.benchmarks.harness.Contender;
 import dev.trimaran.benchmarks.harness.Reading;
 import dev.trimaran.benchmarks.harness.Schedule;
 import dev.trimaran.benchmarks.harness.ScheduleOptions;
 import dev.trimaran.benchmarks.harness.SuiteCommand;
 import dev.trimaran.benchmarks.harness.Turn;
-import dev.trimaran.benchmarks.load.LoadResult;
 import dev.trimaran.benchmarks.process.Launcher;
 import dev.trimaran.benchmarks.report.Metric;
 import dev.trimaran.benchmarks.report.Row;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -38,7 +31,6 @@ import picocli.CommandLine.Option;
 public final class EventOperationsCommand extends SuiteCommand {
 
   private static final String POSTGRES = "postgres";
-  private static final String TYPE = "benchmark";
 
   @Mixin private final ScheduleOptions durations = new ScheduleOptions();
 
@@ -54,8 +46,6 @@ public final class EventOperationsCommand extends SuiteCommand {
       paramLabel = "DIR",
       description = "Directory of the PostgreSQL executables (default: the newest version).")
   private String postgres = "";
-
-  private int runs;
 
   private interface Work<T> {
     T run(OperationClient client) throws Exception;
@@ -109,8 +99,9 @@ public final class EventOperationsCommand extends SuiteCommand {
     if (name.equals(POSTGRES)) {
       Path binaries =
           postgres.isEmpty() ? PostgresSystem.newest() : Path.of(postgres).toAbsolutePath();
+      // The JDBC driver needs a warm-up, like the clients of Trimaran.
       return new Contender(
-          PostgresSystem.version(binaries), false, turn -> runPostgres(turn, binaries));
+          PostgresSystem.version(binaries), true, turn -> runPostgres(turn, binaries));
     }
     Launcher launcher = launcher(name);
     return new Contender(launcher.version(), true, turn -> runTrimaran(turn, launcher));
@@ -141,93 +132,22 @@ public final class EventOperationsCommand extends SuiteCommand {
 
   private static void fill(Callable<OperationClient> clients)
       throws IOException, InterruptedException {
-    int gap = History.LONG.events / History.SPARSE.events;
     withClient(
         clients,
         client -> {
-          for (long i = 0; i < History.SPARSE.events; i++) {
-            extend(client, History.LONG, i * gap, gap);
-            extend(client, History.SPARSE, i, 1);
-          }
-          for (long i = 0; i < History.LARGE.events; i++) {
-            extend(client, History.LARGE, i, 1);
-          }
+          client.fill();
           return true;
         });
   }
 
-  private static void extend(OperationClient client, History history, long length, int events)
-      throws Exception {
-    client.append(List.of(history.stream), length, history.type, events, data(history.dataBytes));
-  }
-
   private void measure(Turn turn, Callable<OperationClient> clients)
       throws IOException, InterruptedException {
-    Turn.Load<Operation> load =
-        (operation, ramp, window, probe) -> {
-          Work<LoadResult> work =
-              client ->
-                  operation instanceof Operation.Read read
-                      ? client.measure(read, ramp, window, probe)
-                      : new ClosedLoop().run(List.of(call(client, operation)), ramp, window, probe);
-          return Reading.of(withClient(clients, work), 1);
-        };
-    turn.measure(operations(), EventOperationsCommand::row, load);
-  }
-
-  private ClosedLoop.Call call(OperationClient client, Operation operation) throws Exception {
-    return switch (operation) {
-      case Operation.Read _ ->
-          throw new IllegalArgumentException("the client measures reads itself");
-      case Operation.CatchUp _ -> () -> client.catchUp(History.LONG);
-      case Operation.Append append -> appends(client, append);
-      case Operation.Deliver deliver -> deliveries(client, deliver);
-    };
-  }
-
-  private ClosedLoop.Call appends(OperationClient client, Operation.Append append) {
-    List<String> streams = newStreams(append.streams());
-    byte[] data = data(append.dataBytes());
-    var length = new AtomicInteger();
-    return () -> {
-      client.append(streams, length.getAndAdd(append.events()), TYPE, append.events(), data);
-      return true;
-    };
-  }
-
-  private ClosedLoop.Call deliveries(OperationClient client, Operation.Deliver deliver)
-      throws Exception {
-    List<String> streams = newStreams(deliver.streams());
-    var received = new Semaphore(0);
-    int perConnection = deliver.subscribers() / deliver.connections();
-    for (int first = 0; first < deliver.subscribers(); first += perConnection) {
-      IntStream subscribers = IntStream.range(first, first + perConnection);
-      client.subscribe(
-          subscribers.mapToObj(i -> streams.get(i % streams.size())).toList(), received);
-    }
-    byte[] data = data(History.LONG.dataBytes);
-    var appended = new AtomicInteger();
-    return () -> {
-      int number = appended.getAndIncrement();
-      client.append(
-          List.of(streams.get(number % streams.size())), number / streams.size(), TYPE, 1, data);
-      return received.tryAcquire(
-          deliver.subscribers() / streams.size(),
-          OperationClient.TIMEOUT_SECONDS,
-          TimeUnit.SECONDS);
-    };
-  }
-
-  private List<String> newStreams(int count) {
-    runs++;
-    return IntStream.range(0, count).mapToObj(i -> RequestFields.stream("run" + runs, i)).toList();
-  }
-
-  /** The data is random, so that PostgreSQL cannot compress it. */
-  private static byte[] data(int bytes) {
-    byte[] data = new byte[bytes];
-    new SplittableRandom(49).nextBytes(data);
-    return data;
+    turn.measure(
+        operations(),
+        EventOperationsCommand::row,
+        (operation, ramp, window, probe) ->
+            Reading.of(
+                withClient(clients, client -> client.measure(operation, ramp, window, probe)), 1));
   }
 
   private static <T> T withClient(Callable<OperationClient> clients, Work<T> work)

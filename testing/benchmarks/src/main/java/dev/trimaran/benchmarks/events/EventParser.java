@@ -21,7 +21,7 @@ final class EventParser {
   private static final int WIRE_TYPE_VARINT = 0;
   private static final int WIRE_TYPE_BYTES = 2;
 
-  private byte[] bytes = new byte[64 << 10];
+  private byte[] bytes = {};
   private int position;
   private int end;
   private long events;
@@ -76,6 +76,13 @@ final class EventParser {
       message(message + size);
       position = message + size;
     }
+  }
+
+  /** Parses one whole message without its prefix. */
+  void parse(byte[] message) {
+    bytes = message;
+    position = 0;
+    message(message.length);
   }
 
   /** Parses a {@code ReadResp}, and ignores it unless it contains an event. */

@@ -68,8 +68,8 @@ sealed interface Operation {
     }
   }
 
-  /** A new subscriber receives all events of {@link History#LONG}. */
-  record CatchUp(String name) implements Operation {}
+  /** A new subscriber receives the last events of {@link History#LONG}. */
+  record CatchUp(String name, int events) implements Operation {}
 
   /** One transaction appends {@code events} events to each stream. */
   record Append(String name, int streams, int events, int dataBytes) implements Operation {}
@@ -101,7 +101,7 @@ sealed interface Operation {
           new Read(
               "read 100 of 10,000 events by type regex", Selection.TYPE_REGEX, History.SPARSE, 100),
           new Read("read an event of 500 kB", Selection.STREAM, History.LARGE, 1),
-          new CatchUp("catch up on 100,000 events"),
+          new CatchUp("catch up on 10,000 events", 10_000),
           new Append("append an event of 500 kB", 1, 1, History.LARGE.dataBytes),
           new Append("append 1,000 events", 1, 1_000, History.LONG.dataBytes),
           new Append("append to 10 streams", 10, 1, History.LONG.dataBytes),

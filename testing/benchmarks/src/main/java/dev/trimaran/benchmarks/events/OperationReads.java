@@ -29,12 +29,13 @@ final class OperationReads implements Workload {
     return StreamIdentifier.newBuilder().setStreamName(ByteString.copyFromUtf8(stream)).build();
   }
 
-  /** Returns the request for a subscription from the start of a stream. */
-  static ReadReq subscription(String stream) {
+  /** Returns the request for a subscription that starts with a revision. */
+  static ReadReq subscription(String stream, long from) {
+    var start = from == 0 ? stream(stream).setStart(EMPTY) : stream(stream).setRevision(from - 1);
     return ReadReq.newBuilder()
         .setOptions(
             options()
-                .setStream(stream(stream).setStart(EMPTY))
+                .setStream(start)
                 .setSubscription(Options.SubscriptionOptions.getDefaultInstance()))
         .build();
   }

@@ -22,7 +22,7 @@ import org.postgresql.PGNotification;
  * Runs the operations on the table of {@link PostgresEvents}. A subscriber listens on a channel
  * with the name of its stream, and selects the new rows after each notification.
  */
-final class PostgresOperations implements OperationClient {
+final class PostgresOperations extends OperationClient {
 
   private static final String STREAM_FROM =
       PostgresEvents.SELECT + " where stream = ? and version >= ? order by version";
@@ -38,7 +38,7 @@ final class PostgresOperations implements OperationClient {
   }
 
   @Override
-  public void append(List<String> streams, long length, String type, int events, byte[] data)
+  void append(List<String> streams, long length, String type, int events, byte[] data)
       throws SQLException {
     boolean isOneRow = streams.size() * events == 1;
     connection.setAutoCommit(isOneRow);
@@ -61,7 +61,7 @@ final class PostgresOperations implements OperationClient {
   }
 
   @Override
-  public LoadResult measure(
+  LoadResult measureReads(
       Operation.Read read, Duration ramp, Duration window, LoadGenerator.Probe probe)
       throws SQLException, InterruptedException {
     PreparedStatement select =
@@ -99,9 +99,9 @@ final class PostgresOperations implements OperationClient {
   }
 
   @Override
-  public boolean catchUp(Operation.History history) throws SQLException {
+  boolean catchUp(Operation.History history, int events) throws SQLException {
     connection.setAutoCommit(false); // The driver uses a cursor only in a transaction.
-    return receive(connection, history.stream, 0) == history.events;
+    return receive(connection, history.stream, history.events - events) == events;
   }
 
   private static int receive(Connection source, String stream, long from) throws SQLException {
@@ -114,7 +114,7 @@ final class PostgresOperations implements OperationClient {
   }
 
   @Override
-  public void subscribe(List<String> streams, Semaphore received) throws SQLException {
+  void subscribe(List<String> streams, Semaphore received) throws SQLException {
     Connection listener = servers.connect();
     listeners.add(listener);
     try (Statement statement = listener.createStatement()) {

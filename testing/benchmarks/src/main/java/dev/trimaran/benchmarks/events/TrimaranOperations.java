@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.trimaran.benchmarks.load.LoadGenerator;
 import dev.trimaran.benchmarks.load.LoadResult;
+import dev.trimaran.benchmarks.load.Protobuf;
 import dev.trimaran.chaos.process.cluster.Connector;
 import dev.trimaran.events.client.records.AppendRecord;
 import dev.trimaran.events.client.records.AppendRecordsRequest;
@@ -17,14 +18,16 @@ import dev.trimaran.events.client.shared.UUID;
 import dev.trimaran.events.client.streams.BatchAppendReq;
 import dev.trimaran.events.client.streams.BatchAppendResp;
 import dev.trimaran.events.client.streams.ReadReq;
-import dev.trimaran.events.client.streams.ReadResp;
 import dev.trimaran.events.client.streams.StreamsGrpc;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,10 +38,37 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
 /**
- * Runs the operations over KurrentDB's protocol. Reads use the load generator. Appends and
- * subscriptions use gRPC's own client, because they depend on each other.
+ * Runs the operations over KurrentDB's protocol. Reads and appends to one stream use the load
+ * generator. The other operations use gRPC's own client, which can wait for one call from another.
  */
-final class TrimaranOperations implements OperationClient {
+final class TrimaranOperations extends OperationClient {
+
+  private static final int EVENT_TAG = Protobuf.tag(1);
+  private static final int CAUGHT_UP_TAG = Protobuf.tag(8);
+
+  /**
+   * Leaves the responses to {@link EventParser}, which decodes the same fields as the JDBC client.
+   */
+  private static final MethodDescriptor<ReadReq, byte[]> READ =
+      StreamsGrpc.getReadMethod().toBuilder(
+              StreamsGrpc.getReadMethod().getRequestMarshaller(), new Bytes())
+          .build();
+
+  private static final class Bytes implements MethodDescriptor.Marshaller<byte[]> {
+    @Override
+    public InputStream stream(byte[] message) {
+      return new ByteArrayInputStream(message);
+    }
+
+    @Override
+    public byte[] parse(InputStream message) {
+      try {
+        return message.readNBytes(message.available());
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
 
   private final TrimaranSystem system;
   private final List<ManagedChannel> channels = new ArrayList<>();
@@ -75,7 +105,7 @@ final class TrimaranOperations implements OperationClient {
   }
 
   @Override
-  public void append(List<String> streams, long length, String type, int events, byte[] data)
+  void append(List<String> streams, long length, String type, int events, byte[] data)
       throws IOException, InterruptedException {
     ByteString payload = UnsafeByteOperations.unsafeWrap(data);
     if (streams.size() > 1) {
@@ -134,47 +164,60 @@ final class TrimaranOperations implements OperationClient {
   }
 
   @Override
-  public LoadResult measure(
+  LoadResult measureReads(
       Operation.Read read, Duration ramp, Duration window, LoadGenerator.Probe probe)
       throws InterruptedException {
     return system.runOneClient(new OperationReads(read), ramp, window, probe);
   }
 
   @Override
-  public boolean catchUp(Operation.History history) throws InterruptedException {
-    var received = new Semaphore(0);
-    var caughtUp = new Semaphore(0);
-    ClientCall<?, ?> call = subscribe(channel, history.stream, received, caughtUp);
-    boolean isLive = caughtUp.tryAcquire(TIMEOUT_SECONDS, SECONDS);
-    call.cancel("the subscriber has finished", null);
-    return isLive && received.availablePermits() == history.events;
+  LoadResult measureAppends(
+      Operation.Append append, Duration ramp, Duration window, LoadGenerator.Probe probe)
+      throws InterruptedException {
+    return append.streams() > 1
+        ? super.measureAppends(append, ramp, window, probe)
+        : system.runOneClient(
+            new BatchAppends(prefix, 1, append.events(), append.dataBytes()), ramp, window, probe);
   }
 
   @Override
-  public void subscribe(List<String> streams, Semaphore received)
+  boolean catchUp(Operation.History history, int events) throws InterruptedException {
+    var received = new Semaphore(0);
+    var caughtUp = new Semaphore(0);
+    ClientCall<?, ?> call =
+        subscribe(channel, history.stream, history.events - events, received, caughtUp);
+    boolean isLive = caughtUp.tryAcquire(TIMEOUT_SECONDS, SECONDS);
+    call.cancel("the subscriber has finished", null);
+    return isLive && received.availablePermits() == events;
+  }
+
+  @Override
+  void subscribe(List<String> streams, Semaphore received)
       throws IOException, InterruptedException {
     ManagedChannel connection = connect();
     var caughtUp = new Semaphore(0);
-    streams.forEach(stream -> subscribe(connection, stream, received, caughtUp));
+    streams.forEach(stream -> subscribe(connection, stream, 0, received, caughtUp));
     if (!caughtUp.tryAcquire(streams.size(), TIMEOUT_SECONDS, SECONDS)) {
       throw new IOException("the subscriptions did not start");
     }
   }
 
   private static ClientCall<?, ?> subscribe(
-      ManagedChannel connection, String stream, Semaphore received, Semaphore caughtUp) {
-    ClientCall<ReadReq, ReadResp> call =
+      ManagedChannel connection, String stream, long from, Semaphore received, Semaphore caughtUp) {
+    var parser = new EventParser();
+    ClientCall<ReadReq, byte[]> call =
         start(
             connection,
-            StreamsGrpc.getReadMethod(),
+            READ,
             response -> {
-              if (response.hasEvent()) {
+              if (response[0] == EVENT_TAG) {
+                parser.parse(response);
                 received.release();
-              } else if (response.hasCaughtUp()) {
+              } else if (response[0] == CAUGHT_UP_TAG) {
                 caughtUp.release();
               }
             });
-    call.sendMessage(OperationReads.subscription(stream));
+    call.sendMessage(OperationReads.subscription(stream, from));
     call.halfClose();
     return call;
   }
