@@ -1,7 +1,9 @@
 package dev.trimaran.events.core.filter;
 
 import dev.trimaran.events.core.model.RecordedEvent;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /** Selects events by stream name or by event type. */
@@ -21,6 +23,14 @@ public sealed interface EventFilter {
   }
 
   boolean matches(RecordedEvent event);
+
+  /**
+   * Returns an equivalent filter that may store its result for each name. It is not thread-safe,
+   * and its memory grows with the events that it has tested.
+   */
+  default EventFilter forOnePage() {
+    return this;
+  }
 
   /** Matches every event. */
   record All() implements EventFilter {
@@ -56,6 +66,12 @@ public sealed interface EventFilter {
     @Override
     public boolean matches(RecordedEvent event) {
       return test.test(subject.of(event));
+    }
+
+    @Override
+    public EventFilter forOnePage() {
+      Map<String, Boolean> results = new HashMap<>();
+      return new Matching(subject, name -> results.computeIfAbsent(name, test::test));
     }
   }
 }

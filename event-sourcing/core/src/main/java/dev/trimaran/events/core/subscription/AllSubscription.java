@@ -82,10 +82,11 @@ public final class AllSubscription {
       live = false;
       sink.fellBehind(next - 1);
     }
+    EventFilter pageFilter = filter.forOnePage();
     for (RecordedEvent event : events) {
       Checks.that(event.position() >= next, "events must arrive in order", event.position(), next);
       checkpointBefore(event.position(), sink);
-      if (filter.matches(event)) {
+      if (pageFilter.matches(event)) {
         sink.event(event);
       }
       next = event.position() + 1;

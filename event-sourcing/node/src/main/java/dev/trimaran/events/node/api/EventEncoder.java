@@ -34,13 +34,10 @@ final class EventEncoder {
   private static final int MAX_IDLE_BYTES = 512;
 
   private final boolean structured;
-  private String stream = "";
-  private byte[] streamField = {};
-  private String type = "";
-  private ContentType contentType = ContentType.JSON;
-  private long created = Long.MIN_VALUE;
-  private byte[] kindFields = {};
-  private byte[] createdField = {};
+
+  // A resolved link alternates with its event, so each has its own fields.
+  private final SharedFields eventFields = new SharedFields();
+  private final SharedFields linkFields = new SharedFields();
 
   /**
    * Creates an encoder.
@@ -60,8 +57,8 @@ final class EventEncoder {
   void write(@Nullable RecordedEvent event, @Nullable RecordedEvent link, ReplyBuffer out) {
     RecordedEvent read = link == null ? event : link;
     long position = read == null ? 0 : Positions.toClient(read.position());
-    int eventBytes = event == null ? 0 : size(event);
-    int linkBytes = link == null ? 0 : size(link);
+    int eventBytes = event == null ? 0 : size(event, eventFields);
+    int linkBytes = link == null ? 0 : size(link, linkFields);
     int inner = 1 + varintBytes(position);
     inner += event == null ? 0 : fieldSize(eventBytes);
     inner += link == null ? 0 : fieldSize(linkBytes);
@@ -71,12 +68,12 @@ final class EventEncoder {
     if (event != null) {
       out.tag(1, WIRE_BYTES);
       out.varint(eventBytes);
-      writeRecorded(event, out);
+      writeRecorded(event, eventFields, out);
     }
     if (link != null) {
       out.tag(2, WIRE_BYTES);
       out.varint(linkBytes);
-      writeRecorded(link, out);
+      writeRecorded(link, linkFields, out);
     }
     out.tag(3, WIRE_VARINT);
     out.varint(position);
@@ -93,12 +90,8 @@ final class EventEncoder {
    * Drops the encoded fields if their names are long, because an idle subscriber would keep them.
    */
   void trim() {
-    if (streamField.length + kindFields.length > MAX_IDLE_BYTES) {
-      stream = "";
-      type = "";
-      streamField = new byte[0];
-      kindFields = new byte[0];
-    }
+    eventFields.trim();
+    linkFields.trim();
   }
 
   /** Returns the size of a length-delimited field, including its tag and length prefix. */
@@ -106,31 +99,31 @@ final class EventEncoder {
     return 1 + varintBytes(bytes) + bytes;
   }
 
-  private int size(RecordedEvent event) {
-    prepare(event);
+  private int size(RecordedEvent event, SharedFields shared) {
+    shared.prepare(event);
     return fieldSize(idBytes(event.event().id()))
-        + streamField.length
+        + shared.streamField.length
         + 1
         + varintBytes(event.revision())
         + 2 * (1 + varintBytes(Positions.toClient(event.position())))
-        + kindFields.length
-        + createdField.length
+        + shared.kindFields.length
+        + shared.createdField.length
         + fieldSize(event.event().metadata().length)
         + fieldSize(event.event().data().length);
   }
 
-  private void writeRecorded(RecordedEvent event, ReplyBuffer out) {
-    prepare(event);
+  /** Writes an event whose fields {@link #size} has prepared. */
+  private void writeRecorded(RecordedEvent event, SharedFields shared, ReplyBuffer out) {
     id(event.event().id(), out);
-    out.raw(streamField);
+    out.raw(shared.streamField);
     out.tag(3, WIRE_VARINT);
     out.varint(event.revision());
     out.tag(4, WIRE_VARINT);
     out.varint(Positions.toClient(event.position()));
     out.tag(5, WIRE_VARINT);
     out.varint(Positions.toClient(event.position()));
-    out.raw(kindFields);
-    out.raw(createdField);
+    out.raw(shared.kindFields);
+    out.raw(shared.createdField);
     out.tag(7, WIRE_BYTES);
     out.varint(event.event().metadata().length);
     out.payload(event.event().metadata());
@@ -168,20 +161,39 @@ final class EventEncoder {
 
   // ---- fields that consecutive events share
 
-  private void prepare(RecordedEvent event) {
-    if (streamField.length == 0 || !event.stream().equals(stream)) {
-      stream = event.stream();
-      streamField = field(2, new Encoder(stream.length() + 8).u8(tagOf(3)).string(stream));
+  private static final class SharedFields {
+    private String stream = "";
+    private byte[] streamField = {};
+    private String type = "";
+    private ContentType contentType = ContentType.JSON;
+    private long created = Long.MIN_VALUE;
+    private byte[] kindFields = {};
+    private byte[] createdField = {};
+
+    void prepare(RecordedEvent event) {
+      if (streamField.length == 0 || !event.stream().equals(stream)) {
+        stream = event.stream();
+        streamField = field(2, new Encoder(stream.length() + 8).u8(tagOf(3)).string(stream));
+      }
+      ContentType content = event.event().contentType();
+      if (kindFields.length == 0 || content != contentType || !event.type().equals(type)) {
+        contentType = content;
+        type = event.type();
+        kindFields = concat(entry("type", type), entry("content-type", content.text()));
+      }
+      if (event.created() != created) {
+        created = event.created();
+        createdField = entry("created", Long.toString(Ticks.ofMillis(created)));
+      }
     }
-    ContentType content = event.event().contentType();
-    if (kindFields.length == 0 || content != contentType || !event.type().equals(type)) {
-      contentType = content;
-      type = event.type();
-      kindFields = concat(entry("type", type), entry("content-type", content.text()));
-    }
-    if (event.created() != created) {
-      created = event.created();
-      createdField = entry("created", Long.toString(Ticks.ofMillis(created)));
+
+    void trim() {
+      if (streamField.length + kindFields.length > MAX_IDLE_BYTES) {
+        stream = "";
+        type = "";
+        streamField = new byte[0];
+        kindFields = new byte[0];
+      }
     }
   }
 

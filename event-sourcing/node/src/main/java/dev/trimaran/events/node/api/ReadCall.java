@@ -104,7 +104,7 @@ final class ReadCall implements ReadThreads.ReadTask {
     var stream = new StreamRead(streams, options, replies);
     StreamPage page;
     try (var ignored = ReadMeter.bind(MAX_INLINE_HEAP_BYTES, more -> false)) {
-      page = stream.read(MAX_INLINE_EVENTS, MAX_INLINE_BYTES);
+      page = stream.read(MAX_INLINE_EVENTS, MAX_INLINE_BYTES).content();
     } catch (ReadMeter.Exhausted e) {
       return false;
     }
@@ -170,8 +170,7 @@ final class ReadCall implements ReadThreads.ReadTask {
     ApiConfig config = services.config();
     boolean last;
     do {
-      StreamPage page =
-          replies.nextPage(bytes -> stream.read(config.pageEvents(), bytes), StreamPage::events);
+      StreamPage page = replies.nextStreamPage(bytes -> stream.read(config.pageEvents(), bytes));
       last = stream.isLast(page);
       stream.send(page);
       replies.endPage();
@@ -187,18 +186,23 @@ final class ReadCall implements ReadThreads.ReadTask {
     long remaining = options.count();
     EventFilter filter = streams.residualFilter(options.filter());
     boolean end = forwards ? from == Long.MAX_VALUE : from < 0;
+    long scanned = 0;
     while (!end && remaining > 0) {
-      int max = (int) Math.min(remaining, services.config().pageEvents());
+      // Pages grow while a filter drops events, or a read of one match would scan one event per
+      // page.
+      long dropped = scanned - (options.count() - remaining);
+      int max = (int) Math.min(Math.max(remaining, dropped), services.config().pageEvents());
       long start = from;
       EventReader.AllPage page =
-          replies.nextPage(
-              bytes -> streams.all(options.filter(), start, options.direction(), max, bytes),
-              EventReader.AllPage::events);
+          replies.nextAllPage(
+              bytes -> streams.all(options.filter(), start, options.direction(), max, bytes));
       if (filter.equals(EventFilter.ALL)) {
         replies.reserveFor(page.events());
       }
+      scanned += page.events().size();
+      EventFilter pageFilter = filter.forOnePage();
       for (RecordedEvent event : page.events()) {
-        if (remaining > 0 && filter.matches(event) && replies.event(event)) {
+        if (remaining > 0 && pageFilter.matches(event) && replies.event(event)) {
           remaining--;
         }
       }

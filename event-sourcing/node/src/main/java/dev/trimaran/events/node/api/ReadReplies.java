@@ -7,12 +7,13 @@ import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamNames;
 import dev.trimaran.events.node.budget.Claim;
 import dev.trimaran.events.node.model.EventReader;
+import dev.trimaran.events.node.model.KnownTargets;
 import dev.trimaran.events.node.model.LinkReader;
 import dev.trimaran.events.node.model.LinkTarget;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +46,7 @@ final class ReadReplies implements AutoCloseable {
   private final Claim page;
   private final Claim linked;
   private final ReadPermission readPermission = ReadPermission.KEY.get();
+  private KnownTargets targets = KnownTargets.NONE;
 
   ReadReplies(EventServices services, ReadOptions options, MeteredSender<PackedMessages> out) {
     this(services, options, out, FLUSH_BYTES);
@@ -72,15 +74,26 @@ final class ReadReplies implements AutoCloseable {
     this.encoder = new EventEncoder(options.structured());
   }
 
+  EventReader.AllPage nextAllPage(Claim.Read<EventReader.AllPage> read)
+      throws IOException, InterruptedException {
+    return nextPage(read, found -> EventSizes.of(found.events()));
+  }
+
+  EventReader.StreamPage nextStreamPage(Claim.Read<ReadableStreams.Page> read)
+      throws IOException, InterruptedException {
+    ReadableStreams.Page found = nextPage(read, ReadableStreams.Page::heapBytes);
+    targets = found.targets();
+    return found.content();
+  }
+
   /** Reads a page when the client is ready for it, and counts the page until {@link #endPage}. */
-  <P> P nextPage(Claim.Read<P> read, Function<P, List<RecordedEvent>> events)
+  private <P> P nextPage(Claim.Read<P> read, ToLongFunction<P> heapBytes)
       throws IOException, InterruptedException {
     // Yield explicitly. Virtual threads are not preempted, and a read whose filter matches few
     // events can run for a long time without blocking.
     Thread.yield();
     out.awaitReady();
-    return page.read(
-        pageBytes, read, found -> EventSizes.of(events.apply(found)), out::isCancelled);
+    return page.read(pageBytes, read, heapBytes, out::isCancelled);
   }
 
   /** Sends all messages that were added, and releases the page. */
@@ -88,6 +101,7 @@ final class ReadReplies implements AutoCloseable {
     send();
     buffer.trim();
     encoder.trim();
+    targets = KnownTargets.NONE;
     page.set(0);
   }
 
@@ -167,6 +181,10 @@ final class ReadReplies implements AutoCloseable {
 
   private @Nullable RecordedEvent target(RecordedEvent link)
       throws IOException, InterruptedException {
+    RecordedEvent known = targets.find(link, reader);
+    if (known != null) {
+      return readPermission.allows(known.stream()) ? known : null;
+    }
     LinkTarget target = LinkTarget.parse(link.event().data());
     return target != null && readPermission.allows(target.stream())
         ? linked

@@ -1,11 +1,13 @@
 package dev.trimaran.events.node.api;
 
 import dev.trimaran.events.core.filter.EventFilter;
+import dev.trimaran.events.core.group.EventSizes;
 import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamNames;
 import dev.trimaran.events.core.model.StreamState;
 import dev.trimaran.events.node.model.EventReader;
+import dev.trimaran.events.node.model.KnownTargets;
 import dev.trimaran.events.node.model.LinkReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -107,15 +109,25 @@ final class ReadableStreams {
     return place > last.getAsLong();
   }
 
+  /** A page of a stream, with the targets of its links that were read along with it. */
+  record Page(EventReader.StreamPage content, KnownTargets targets) {
+    long heapBytes() {
+      return EventSizes.of(content.events()) + targets.heapBytes();
+    }
+  }
+
   /** Reads a page of a stream without resolving links. */
-  EventReader.StreamPage stream(
-      String stream, long from, Direction direction, int max, int maxBytes) throws IOException {
+  Page stream(ReadOptions options, long from, int max, int maxBytes) throws IOException {
+    String stream = options.stream();
+    Direction direction = options.direction();
     if (!links.isLinkStream(stream)) {
-      return reader.readStream(stream, from, direction, max, maxBytes);
+      return new Page(reader.readStream(stream, from, direction, max, maxBytes), KnownTargets.NONE);
     }
     LinkReader.LinkPage page = links.readLinks(stream, from, direction, max, maxBytes);
     List<RecordedEvent> events = page.links().stream().map(LinkReader.Link::record).toList();
-    return new EventReader.StreamPage(page.state(), events, page.next(), page.first(), page.end());
+    return new Page(
+        new EventReader.StreamPage(page.state(), events, page.next(), page.first(), page.end()),
+        options.resolveLinks() ? KnownTargets.of(stream, page) : KnownTargets.NONE);
   }
 
   /** Reads a page of {@code $all}, or of the index that the filter names. */

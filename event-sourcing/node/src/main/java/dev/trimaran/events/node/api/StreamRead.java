@@ -7,6 +7,7 @@ import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamNames;
 import dev.trimaran.events.core.model.StreamState;
 import dev.trimaran.events.node.model.EventReader.StreamPage;
+import dev.trimaran.events.node.model.KnownTargets;
 import java.io.IOException;
 
 /**
@@ -31,12 +32,12 @@ final class StreamRead {
   }
 
   /** Reads the next page. */
-  StreamPage read(int pageEvents, int pageBytes) throws IOException {
+  ReadableStreams.Page read(int pageEvents, int pageBytes) throws IOException {
     int max = (int) Math.clamp(remaining, 1, pageEvents);
-    StreamPage page = streams.stream(options.stream(), from, options.direction(), max, pageBytes);
-    return page.state().kind() == StreamState.Kind.ABSENT
+    ReadableStreams.Page page = streams.stream(options, from, max, pageBytes);
+    return page.content().state().kind() == StreamState.Kind.ABSENT
             && options.stream().equals(StreamNames.USERS)
-        ? DefaultUsers.read(from, options.direction())
+        ? new ReadableStreams.Page(DefaultUsers.read(from, options.direction()), KnownTargets.NONE)
         : page;
   }
 

@@ -83,15 +83,13 @@ final class SubscriptionCall implements SubscriptionSink {
     while (isRunning()) {
 
       EventReader.AllPage page =
-          replies.nextPage(
-              bytes ->
-                  streams.all(
-                      options.filter(),
-                      subscription.next(),
-                      Direction.FORWARDS,
-                      services.config().pageEvents(),
-                      bytes),
-              EventReader.AllPage::events);
+          replies.nextAllPage(bytes ->
+              streams.all(
+                  options.filter(),
+                  subscription.next(),
+                  Direction.FORWARDS,
+                  services.config().pageEvents(),
+                  bytes));
       long logEnd = Math.max(page.next(), page.end() ? page.next() : reader.nextPosition());
       subscription.page(page.events(), page.next(), logEnd, this);
       replies.endPage();
@@ -112,15 +110,8 @@ final class SubscriptionCall implements SubscriptionSink {
       long logEnd = reader.nextPosition();
 
       EventReader.StreamPage page =
-          replies.nextPage(
-              bytes ->
-                  streams.stream(
-                      options.stream(),
-                      subscription.next(),
-                      Direction.FORWARDS,
-                      services.config().pageEvents(),
-                      bytes),
-              EventReader.StreamPage::events);
+          replies.nextStreamPage(bytes ->
+              streams.stream(options, subscription.next(), services.config().pageEvents(), bytes));
       switch (page.state().kind()) {
         case TOMBSTONED -> throw Failures.streamDeleted(options.stream());
         case ABSENT, SOFT_DELETED ->
@@ -133,7 +124,7 @@ final class SubscriptionCall implements SubscriptionSink {
       boolean atEnd = page.end() || page.state().kind() != StreamState.Kind.LIVE;
       if (atEnd && streams.state(options.stream()).revision() <= page.state().revision()) {
 
-        reader.awaitBeyond(logEnd, POLL_INTERVAL);
+        reader.awaitChange(options.stream(), logEnd, POLL_INTERVAL);
       }
     }
   }

@@ -13,6 +13,7 @@ import dev.trimaran.events.node.budget.Budget;
 import dev.trimaran.events.node.budget.BusyException;
 import dev.trimaran.events.node.budget.Claim;
 import dev.trimaran.events.node.model.EventReader;
+import dev.trimaran.events.node.model.KnownTargets;
 import dev.trimaran.events.node.model.LinkReader;
 import dev.trimaran.events.node.model.LinkTarget;
 import dev.trimaran.events.node.model.ReadMeter;
@@ -94,7 +95,11 @@ final class GroupSource {
         wasAtEnd = page.end();
         return page;
       }
-      reader.awaitBeyond(logEnd, POLL_INTERVAL);
+      if (definition.key().readsAll()) {
+        reader.awaitBeyond(logEnd, POLL_INTERVAL);
+      } else {
+        reader.awaitChange(definition.key().stream(), logEnd, POLL_INTERVAL);
+      }
     }
     return null;
   }
@@ -162,20 +167,27 @@ final class GroupSource {
     if (definition.key().readsAll()) {
       // Scan more events than requested, because a selective filter drops most of them.
       EventReader.AllPage page = reader.readAll(from, Direction.FORWARDS, SCAN_EVENTS, maxBytes);
+      EventFilter pageFilter = filter.forOnePage();
       return convert(
           new Found(page.events(), page.next(), page.end()),
           max,
           maxBytes,
-          event -> isSelected(event) ? resolved(event, event.position()) : null);
+          event ->
+              isSelected(event, pageFilter)
+                  ? resolved(event, event.position(), KnownTargets.NONE)
+                  : null);
     }
-    Found found =
-        links.isLinkStream(definition.key().stream())
-            ? linked(from, max, maxBytes)
-            : stream(from, max, maxBytes);
-    return convert(found, max, maxBytes, event -> resolved(event, event.revision()));
+    if (links.isLinkStream(definition.key().stream())) {
+      return linked(from, max, maxBytes);
+    }
+    return convert(
+        stream(from, max, maxBytes),
+        max,
+        maxBytes,
+        event -> resolved(event, event.revision(), KnownTargets.NONE));
   }
 
-  private boolean isSelected(RecordedEvent event) {
+  private static boolean isSelected(RecordedEvent event, EventFilter filter) {
     return !GroupKey.isGroupStream(event.stream())
         && !StreamNames.isUserStream(event.stream())
         && filter.matches(event);
@@ -189,17 +201,19 @@ final class GroupSource {
         : new Found(List.of(), from, true);
   }
 
-  /**
-   * Returns only the links. Their events are looked up by stream and revision, as for any other
-   * link, so that deleted and expired events are not delivered.
-   */
-  private Found linked(long from, int max, int maxBytes) throws IOException {
+  /** Reads a link stream. As for any other link, deleted and expired events are not delivered. */
+  private GroupInput.Page linked(long from, int max, int maxBytes) throws IOException {
     long before = ReadMeter.usedBytes();
     LinkReader.LinkPage page =
         links.readLinks(definition.key().stream(), from, Direction.FORWARDS, max, maxBytes);
     List<RecordedEvent> records = page.links().stream().map(LinkReader.Link::record).toList();
-    retain(before + EventSizes.of(records));
-    return new Found(records, Math.max(from, page.next()), page.end());
+    KnownTargets targets = KnownTargets.of(definition.key().stream(), page);
+    retain(before + EventSizes.of(records) + targets.heapBytes());
+    return convert(
+        new Found(records, Math.max(from, page.next()), page.end()),
+        max,
+        maxBytes,
+        event -> resolved(event, event.revision(), targets));
   }
 
   /** Releases what this read has metered beyond the bytes that it still references. */
@@ -236,13 +250,15 @@ final class GroupSource {
     return event;
   }
 
-  private GroupEvent resolved(RecordedEvent event, long place) throws IOException {
+  private GroupEvent resolved(RecordedEvent event, long place, KnownTargets targets)
+      throws IOException {
     boolean link = event.type().equals(LinkReader.Link.TYPE);
     if (!link
         || !(definition.settings().resolveLinks() || definition.settings().strategy().pinned())) {
       return new GroupEvent(event.event().id(), place, false, pin(event), event, null);
     }
-    RecordedEvent target = target(event);
+    RecordedEvent known = targets.find(event, reader);
+    RecordedEvent target = known == null ? target(event) : known;
     String pin = pin(target == null ? event : target);
     return definition.settings().resolveLinks()
         ? new GroupEvent(event.event().id(), place, false, pin, target, event)

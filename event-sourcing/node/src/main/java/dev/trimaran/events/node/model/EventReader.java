@@ -52,6 +52,15 @@ public interface EventReader {
    */
   boolean awaitBeyond(long position, Duration timeout) throws IOException, InterruptedException;
 
+  /**
+   * Like {@link #awaitBeyond}, but may ignore the events that do not affect a stream or link
+   * stream.
+   */
+  default boolean awaitChange(String stream, long position, Duration timeout)
+      throws IOException, InterruptedException {
+    return awaitBeyond(position, timeout);
+  }
+
   /** Returns the current state of a stream, without disk access. */
   StreamState state(String stream);
 
@@ -100,6 +109,11 @@ public interface EventReader {
    * to resolve links.
    */
   @Nullable RecordedEvent event(String stream, long revision) throws IOException;
+
+  /** Returns whether {@link #event} would find an event that has just been read by its position. */
+  default boolean isVisible(RecordedEvent event) throws IOException {
+    return event(event.stream(), event.revision()) != null;
+  }
 
   /**
    * A page of {@code $all}.

@@ -10,9 +10,6 @@ import java.util.List;
 /** Reads pages of {@code $all}. */
 final class AllReads {
 
-  /** How many positions a backwards read fetches at a time. */
-  private static final int BACKWARD_BATCH = 256;
-
   private final EventFetcher fetcher;
 
   AllReads(EventFetcher fetcher) {
@@ -36,9 +33,7 @@ final class AllReads {
     List<FetchedEvent> fetched =
         new PageBudget(maxBytes)
             .backwards(
-                count,
-                BACKWARD_BATCH,
-                (start, end, budget) -> fetcher.range(view, low + start, low + end, budget));
+                count, (start, end, budget) -> fetcher.range(view, low + start, low + end, budget));
     long next = high - fetched.size();
     return new AllPage(events(fetched), next, next < 0);
   }

@@ -21,10 +21,10 @@ final class EventFetcher {
    */
   private static final int MAX_GAP = 8;
 
-  private static final int MAX_LOCATIONS = 512;
+  /** The largest gap in events, because entries with many events cost more than another read. */
+  private static final int MAX_GAP_EVENTS = 64;
 
-  /** How many events a backwards read fetches at a time. */
-  private static final int BACKWARD_BATCH = 64;
+  private static final int MAX_LOCATIONS = 512;
 
   /** Enough of an event's data to tell whether it is encrypted, and with which key. */
   private static final int PREFIX_BYTES = 64;
@@ -91,7 +91,7 @@ final class EventFetcher {
             locations(view, positions, start, Math.min(to, start + MAX_LOCATIONS));
         int lastNearby = 0;
         for (int i = 0; i < locations.length; i++) {
-          lastNearby = lastNearby(locations, Math.max(lastNearby, i));
+          lastNearby = lastNearby(locations, positions, start, Math.max(lastNearby, i));
           EventLocation location = locations[i];
           StoredEvent stored =
               entries.read(location.entry(), locations[lastNearby].entry(), location.number());
@@ -105,10 +105,15 @@ final class EventFetcher {
     return fetched;
   }
 
-  private static int lastNearby(EventLocation[] locations, int from) {
+  /** The location {@code i} belongs to {@code positions[start + i]}. */
+  private static int lastNearby(EventLocation[] locations, long[] positions, int start, int from) {
     int last = from;
-    while (last + 1 < locations.length
-        && locations[last + 1].entry() - locations[last].entry() <= MAX_GAP) {
+    while (last + 1 < locations.length) {
+      long entries = locations[last + 1].entry() - locations[last].entry();
+      long events = positions[start + last + 1] - positions[start + last];
+      if (entries > MAX_GAP || (entries > 1 && events > MAX_GAP_EVENTS)) {
+        break;
+      }
       last++;
     }
     return last;
@@ -117,10 +122,7 @@ final class EventFetcher {
   /** Reads the events at the given ascending positions in reverse order, until one does not fit. */
   List<FetchedEvent> reversed(IndexView view, long[] positions, int maxBytes) throws IOException {
     return new PageBudget(maxBytes)
-        .backwards(
-            positions.length,
-            BACKWARD_BATCH,
-            (from, to, budget) -> list(view, positions, from, to, budget));
+        .backwards(positions.length, (from, to, budget) -> list(view, positions, from, to, budget));
   }
 
   private static EventLocation[] locations(IndexView view, long[] positions, int from, int to)

@@ -96,6 +96,12 @@ public final class LogEventReader implements EventReader, LinkReader, QueryReade
   }
 
   @Override
+  public boolean awaitChange(String stream, long position, Duration timeout)
+      throws IOException, InterruptedException {
+    return index.awaitChange(stream, position, timeout);
+  }
+
+  @Override
   public StreamState state(String stream) {
     return heads.head(stream).state();
   }
@@ -132,6 +138,11 @@ public final class LogEventReader implements EventReader, LinkReader, QueryReade
   @Override
   public @Nullable RecordedEvent event(String stream, long revision) throws IOException {
     return byStream.event(stream, revision);
+  }
+
+  @Override
+  public boolean isVisible(RecordedEvent event) {
+    return byStream.isVisible(event);
   }
 
   @Override

@@ -11,6 +11,9 @@ final class PageBudget {
 
   private static final int MIN_OVERHEAD_BYTES = 128 << 10;
 
+  /** The maximum number of items that a backward read fetches at a time. */
+  private static final int MAX_BACKWARD_BATCH = 512;
+
   /** The room for data and metadata. */
   private long payloadBytes;
 
@@ -49,19 +52,21 @@ final class PageBudget {
 
   /**
    * Fetches as many of {@code count} items as fit, last item first. The log can only be read
-   * forwards, so a batch that does not fit is discarded, and its second half is tried instead.
+   * forwards, so a batch that does not fit is discarded, and its second half is tried instead. To
+   * make that rare, the average size of the items so far decides the size of the next batch.
    */
-  <T extends @Nullable Object> List<T> backwards(int count, int batchSize, Batches<T> batches)
-      throws IOException {
+  <T extends @Nullable Object> List<T> backwards(int count, Batches<T> batches) throws IOException {
     List<T> found = new ArrayList<>();
-    int step = batchSize;
+    long initialBytes = payloadBytes;
+    int step = MAX_BACKWARD_BATCH;
     while (found.size() < count && step > 0) {
       int to = count - found.size();
-      int size = Math.min(to, step);
+      long likelyToFit = payloadBytes * found.size() / Math.max(1, initialBytes - payloadBytes);
+      int size = Math.clamp(likelyToFit, 1, Math.min(to, step));
       long payloadBefore = payloadBytes;
       long overheadBefore = overheadBytes;
       long meterBefore = ReadMeter.usedBytes();
-      needsEvent = found.isEmpty() && size == 1;
+      needsEvent = found.isEmpty();
       List<T> batch = batches.fetch(to - size, to, this);
       if (batch.size() == size) {
         found.addAll(batch.reversed());

@@ -26,9 +26,6 @@ final class StreamReads {
 
   private static final int MAX_PAGE_EVENTS = 4096;
 
-  /** How many revisions a backwards read fetches at a time. */
-  private static final int BACKWARD_BATCH = 64;
-
   private static final long NONE = -1;
 
   private final EventIndex index;
@@ -97,20 +94,26 @@ final class StreamReads {
   /** Returns the event at a revision, or null if it is not visible. */
   @Nullable RecordedEvent event(String stream, long revision) throws IOException {
     Head head = heads.head(stream);
-    StreamState state = head.state();
-    StreamMetadata metadata = head.metadata();
-    boolean isVisible =
-        state.kind() == StreamState.Kind.LIVE
-            && revision >= metadata.first(state.revision())
-            && revision <= state.revision();
-    if (!isVisible) {
+    if (!hasRevision(head, revision)) {
       return null;
     }
     Page page = new Page(index.view(), stream, revision, revision);
     FetchedEvent found = page.first();
-    return found == null || found.scavenged() || isExpired(found, oldest(metadata))
+    return found == null || found.scavenged() || isExpired(found, oldest(head.metadata()))
         ? null
         : found.event();
+  }
+
+  boolean isVisible(RecordedEvent event) {
+    Head head = heads.head(event.stream());
+    return hasRevision(head, event.revision()) && event.created() >= oldest(head.metadata());
+  }
+
+  private static boolean hasRevision(Head head, long revision) {
+    StreamState state = head.state();
+    return state.kind() == StreamState.Kind.LIVE
+        && revision >= head.metadata().first(state.revision())
+        && revision <= state.revision();
   }
 
   /**
@@ -161,8 +164,7 @@ final class StreamReads {
     List<RecordedEvent> events = new ArrayList<>();
     long next = high;
     var budget = new PageBudget(request.maxBytes);
-    for (FetchedEvent item :
-        budget.<@Nullable FetchedEvent>backwards(page.size(), BACKWARD_BATCH, page::fetch)) {
+    for (FetchedEvent item : budget.<@Nullable FetchedEvent>backwards(page.size(), page::fetch)) {
       if (item != null && !item.scavenged() && !isExpired(item, visible.oldest)) {
         events.add(item.event());
       }

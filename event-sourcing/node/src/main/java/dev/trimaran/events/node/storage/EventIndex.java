@@ -177,14 +177,22 @@ public final class EventIndex implements IndexSink {
    */
   public boolean awaitBeyond(long position, Duration timeout)
       throws IOException, InterruptedException {
-    return newEvents.awaitBeyond(position, timeout);
+    return newEvents.awaitBeyond(NewEventsSignal.WHOLE_LOG, position, timeout);
+  }
+
+  /** Like {@link #awaitBeyond}, but ignores most events that do not affect the stream. */
+  public boolean awaitChange(String stream, long position, Duration timeout)
+      throws IOException, InterruptedException {
+    return newEvents.awaitBeyond(NewEventsSignal.slotOf(stream), position, timeout);
   }
 
   @Override
   public void recorded(long entry, int number, RecordedEvent event) {
     Checks.that(event.position() == next, "positions must have no gaps", event.position(), next);
     next++;
-    batch.add(indexedEvent(entry, number, event));
+    IndexedEvent indexed = indexedEvent(entry, number, event);
+    batch.add(indexed);
+    newEvents.add(event.stream(), indexed.terms());
     if (batch.size() == MAX_BATCH_EVENTS) {
       addBatch();
     }
@@ -307,7 +315,7 @@ public final class EventIndex implements IndexSink {
     clear();
     try {
       load(events, captured);
-      newEvents.signal(events);
+      newEvents.signalAll(events);
       return true;
     } catch (DecodeException e) {
       LOG.warn("rebuilding the index from the log: {}", e.getMessage());
@@ -319,6 +327,7 @@ public final class EventIndex implements IndexSink {
   @Override
   public void reset() throws IOException {
     clear();
+    newEvents.signalAll(0);
     removeFrom(0);
   }
 

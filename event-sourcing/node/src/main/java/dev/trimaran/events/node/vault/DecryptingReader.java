@@ -128,6 +128,12 @@ public final class DecryptingReader implements EventReader, LinkReader, QueryRea
   }
 
   @Override
+  public boolean awaitChange(String stream, long position, Duration timeout)
+      throws IOException, InterruptedException {
+    return events.awaitChange(stream, position, timeout);
+  }
+
+  @Override
   public StreamState state(String stream) {
     return events.state(stream);
   }
@@ -158,6 +164,11 @@ public final class DecryptingReader implements EventReader, LinkReader, QueryRea
   public @Nullable RecordedEvent event(String stream, long revision) throws IOException {
     RecordedEvent event = events.event(stream, revision);
     return event == null ? null : decrypt(event);
+  }
+
+  @Override
+  public boolean isVisible(RecordedEvent event) throws IOException {
+    return events.isVisible(event);
   }
 
   // ---- links

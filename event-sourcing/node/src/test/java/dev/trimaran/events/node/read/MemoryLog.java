@@ -12,6 +12,7 @@ final class MemoryLog implements LogReader {
 
   private final List<Entry> entries = new ArrayList<>();
   int reads;
+  int entriesRead;
 
   /** Appends a command in the form of the log; returns its index. */
   synchronized long append(byte[] command) {
@@ -67,6 +68,7 @@ final class MemoryLog implements LogReader {
       }
       page.add(entry);
     }
+    entriesRead += page.size();
     return page;
   }
 }
