@@ -132,6 +132,8 @@ final class Load {
   private byte[] loadUnderLease(byte[] token) {
     boolean isStored = false;
     try {
+      // The marker must exist before the loader starts. It cannot share the lease's round trip,
+      // because all requests for leases would then wait for its replication, and fail with it.
       List<?> lifetime = List.of("PX", entries.options.loadLease().toMillis());
       boolean isMarked = attempt(() -> entries.write("SET", marker, List.of(token), lifetime));
       byte[] value = loader.get();

@@ -121,7 +121,7 @@ final class TypedCache<K, V> implements DistributedCache<K, V> {
     // A key that could collide is rejected even if the other key's value is cached.
     Key checked = newKey(key);
     return lookup(checked)
-        .orElseGet(() -> decodeLoaded(checked, load(key, expiry, loader)::getOrLoad));
+        .orElseGet(() -> decodeLoaded(checked, load(key, checked, expiry, loader)::getOrLoad));
   }
 
   /** Removes a reservation, because the server grants no lease for a key that exists. */
@@ -143,16 +143,16 @@ final class TypedCache<K, V> implements DistributedCache<K, V> {
           "the soft TTL " + softTtl + " is not shorter than the TTL " + ttl,
           "shorten the soft TTL");
     }
-    return decodeLoaded(
-        key(key),
-        load(key, List.of("PX", millis(ttl), "SOFT", millis(softTtl)), loader)::getOrRefresh);
+    Key checked = newKey(key);
+    List<?> expiry = List.of("PX", millis(ttl), "SOFT", millis(softTtl));
+    return decodeLoaded(checked, load(key, checked, expiry, loader)::getOrRefresh);
   }
 
-  private Load load(K key, List<?> expiry, Function<? super K, ? extends V> loader) {
+  private Load load(K key, Key checked, List<?> expiry, Function<? super K, ? extends V> loader) {
     return new Load(
         caches,
         entries,
-        newKey(key),
+        checked,
         expiry,
         () -> {
           region.loads.increment();
