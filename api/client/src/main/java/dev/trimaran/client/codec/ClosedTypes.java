@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * Finds the types whose values always survive JSON, and therefore need no check. A class other than
  * a record is never closed, because its getters and setters can change any value.
  */
-final class ClosedTypes {
+public final class ClosedTypes {
   private static final Set<Type> MAP_KEYS =
       Set.of(String.class, Integer.class, Long.class, UUID.class);
   private static final Set<Class<?>> SCALARS =
@@ -55,7 +55,11 @@ final class ClosedTypes {
 
   private ClosedTypes() {}
 
-  static boolean contains(Type type) {
+  public static boolean isMapKey(Type type) {
+    return MAP_KEYS.contains(type);
+  }
+
+  public static boolean contains(Type type) {
     return type instanceof Class<?> plain ? CACHE.get(plain) : new ClosedTypes().isClosed(type);
   }
 
@@ -63,9 +67,7 @@ final class ClosedTypes {
     if (type instanceof ParameterizedType generic) {
       Type raw = generic.getRawType();
       Type[] arguments = generic.getActualTypeArguments();
-      return (raw == List.class
-              || raw == Set.class
-              || (raw == Map.class && MAP_KEYS.contains(arguments[0])))
+      return (raw == List.class || raw == Set.class || (raw == Map.class && isMapKey(arguments[0])))
           && isClosed(arguments[arguments.length - 1]);
     }
     if (!(type instanceof Class<?> plain)) {

@@ -39,7 +39,7 @@ public abstract class Encoding {
   abstract Object read(byte[] bytes);
 
   /** Rejects a value that would not be read back equal from its bytes. */
-  void checkValue(Object value, byte[] bytes) {}
+  public void checkValue(Object value, byte[] bytes) {}
 
   final void checkCopy(Object value, byte[] bytes, Comparison.Rules rules) {
     Difference difference;
@@ -64,8 +64,10 @@ public abstract class Encoding {
     return next;
   }
 
-  /** Throws an exception if a value's JSON would exceed a size. Keeps none of it in memory. */
-  public void checkSize(Object value, long maxBytes) {}
+  /** Encodes a value without checking it, and throws as soon as its JSON exceeds a size. */
+  public byte[] writeWithin(Object value, long maxBytes) {
+    return writeValue(value);
+  }
 
   /** Encodes a value that is about to be stored. */
   public final byte[] encode(Object value) {

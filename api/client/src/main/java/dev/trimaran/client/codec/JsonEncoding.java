@@ -53,8 +53,10 @@ final class JsonEncoding extends Encoding {
   }
 
   @Override
-  public void checkSize(Object value, long maxBytes) {
-    writer.writeValue(new SizeLimit(maxBytes), value);
+  public byte[] writeWithin(Object value, long maxBytes) {
+    var out = new LimitedOutput(maxBytes);
+    writer.writeValue(out, value);
+    return out.toByteArray();
   }
 
   @Override
@@ -79,7 +81,7 @@ final class JsonEncoding extends Encoding {
   }
 
   @Override
-  void checkValue(Object value, byte[] bytes) {
+  public void checkValue(Object value, byte[] bytes) {
     if (isTrusted) {
       return;
     }

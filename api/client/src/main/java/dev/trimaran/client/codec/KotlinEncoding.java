@@ -53,8 +53,9 @@ final class KotlinEncoding extends Encoding {
   }
 
   @Override
-  public void checkSize(Object value, long maxBytes) {
-    plain.checkSize(value, maxBytes);
+  public byte[] writeWithin(Object value, long maxBytes) {
+    plain.writeWithin(value, maxBytes); // The choice of the format would hide this failure.
+    return writeValue(value);
   }
 
   /**
@@ -95,7 +96,7 @@ final class KotlinEncoding extends Encoding {
   }
 
   @Override
-  void checkValue(Object value, byte[] bytes) {
+  public void checkValue(Object value, byte[] bytes) {
     checkCopy(value, bytes, LazyValues.RULES);
   }
 

@@ -13,9 +13,11 @@ import dev.trimaran.spring.graph.UncacheableException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -73,14 +75,36 @@ final class ClusterValues implements Codec<Object> {
    * The cache's types and codecs.
    *
    * @param classes the class of each declared type, by the type's name
-   * @param codecs the codecs, by the name of their type
+   * @param codecs the codec beans, by the name of their type
+   * @param withBeans the declared types that have their own codec, by name and in their order
    * @param plain the codec of plain values, or null if the cache has none
    */
   private record Setup(
       List<CacheTypes.Declared> source,
       Map<String, Class<?>> classes,
       Map<String, Codec<Object>> codecs,
-      @Nullable Codec<Object> plain) {}
+      Map<String, ResolvableType> withBeans,
+      @Nullable Codec<Object> plain) {
+
+    List<String> candidatesFor(Object value) {
+      List<String> names = new ArrayList<>(1);
+      for (Map.Entry<String, Class<?>> type : classes.entrySet()) {
+        if (type.getValue().isInstance(value)) {
+          names.add(type.getKey());
+        }
+      }
+      return names;
+    }
+
+    String codecNameFor(Object value) {
+      for (Map.Entry<String, ResolvableType> type : withBeans.entrySet()) {
+        if (isOfType(value, type.getValue())) {
+          return type.getKey();
+        }
+      }
+      return codecs.containsKey(ALL_TYPES) ? ALL_TYPES : FIELDS;
+    }
+  }
 
   private final String cache;
   private final CacheTypes types;
@@ -113,11 +137,16 @@ final class ClusterValues implements Codec<Object> {
 
   private Setup createSetup(List<CacheTypes.Declared> declared) {
     Map<String, Class<?>> classes = new TreeMap<>();
-    Map<String, Codec<Object>> codecs = new HashMap<>(Map.of(FIELDS, types.graphs));
+    Map<String, Codec<Object>> codecs = new HashMap<>();
     codecs.computeIfAbsent(ALL_TYPES, unused -> bean(ResolvableType.forClass(Object.class)));
+    Map<String, ResolvableType> withBeans = new LinkedHashMap<>();
     for (CacheTypes.Declared each : declared) {
-      classes.put(each.type().toString(), each.type().toClass());
-      codecs.computeIfAbsent(each.type().toString(), unused -> bean(each.type()));
+      ResolvableType type = each.type();
+      classes.put(type.toString(), type.toClass());
+      Codec<Object> codec = codecs.computeIfAbsent(type.toString(), unused -> bean(type));
+      if (codec != null && type.toClass() != Object.class) {
+        withBeans.putIfAbsent(type.toString(), type);
+      }
     }
     Codec<Object> plain = null;
     if (classes.size() == 1) {
@@ -127,7 +156,7 @@ final class ClusterValues implements Codec<Object> {
         plain = dev.trimaran.client.api.Codec.of(only.getType());
       }
     }
-    return new Setup(declared, classes, codecs, plain);
+    return new Setup(declared, classes, codecs, withBeans, plain);
   }
 
   private @Nullable Codec<Object> bean(ResolvableType type) {
@@ -140,36 +169,23 @@ final class ClusterValues implements Codec<Object> {
       return new byte[] {ESCAPE};
     }
     Setup current = setup();
-    List<String> candidates =
-        current.classes.entrySet().stream()
-            .filter(type -> type.getValue().isInstance(value))
-            .map(Map.Entry::getKey)
-            .toList();
+    List<String> candidates = current.candidatesFor(value);
     if (current.plain != null
         && !candidates.isEmpty()
         && !(value instanceof String text
             && !Utf8.isWellFormed(text)
-            && current.codecs.size() == 1)) {
+            && current.codecs.isEmpty())) {
       byte[] bytes = current.plain.encode(value);
       return isEscaped(bytes)
           ? ByteBuffer.allocate(bytes.length + 1).put(ESCAPE).put(bytes).array()
           : bytes;
     }
-    String codecName =
-        current.source.stream()
-            .map(CacheTypes.Declared::type)
-            .filter(type ->
-                type.toClass() != Object.class
-                    && current.codecs.containsKey(type.toString())
-                    && isOfType(value, type))
-            .map(ResolvableType::toString)
-            .findFirst()
-            .orElse(current.codecs.containsKey(ALL_TYPES) ? ALL_TYPES : FIELDS);
+    String codecName = current.codecNameFor(value);
     if (codecName.equals(FIELDS)) {
       GraphCodec.Encoded graph = types.graphs.write(value);
       byte[] json =
           jsonCopies != null && current.classes.size() == 1
-              ? jsonCopies.of(current.source.getFirst().type().getType(), graph)
+              ? jsonCopies.of(current.source.getFirst().type().getType(), value, graph)
               : null;
       return typed(candidates, FIELDS, graph.bytes(), json);
     }
@@ -228,7 +244,7 @@ final class ClusterValues implements Codec<Object> {
       if (isEscaped(bytes) && (bytes[1] == TYPED || bytes[1] == TYPED_WITH_JSON)) {
         var in = new Decoder(ByteBuffer.wrap(bytes, 2, bytes.length - 2));
         if (bytes[1] == TYPED_WITH_JSON) {
-          in.bytes32();
+          in.view32();
         }
         return decodeTyped(current, in);
       }
@@ -249,7 +265,11 @@ final class ClusterValues implements Codec<Object> {
         return unreadable("no method of this instance returns " + type);
       }
     }
-    Codec<Object> codec = current.codecs.get(in.string());
+    String codecName = in.string();
+    if (codecName.equals(FIELDS)) {
+      return types.graphs.decode(in.view32());
+    }
+    Codec<Object> codec = current.codecs.get(codecName);
     return codec == null ? unreadable("the entry needs a Codec bean") : codec.decode(in.bytes32());
   }
 

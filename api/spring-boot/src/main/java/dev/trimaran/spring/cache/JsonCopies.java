@@ -29,7 +29,7 @@ final class JsonCopies {
   }
 
   /** Returns null if JSON cannot represent this value, or would be much larger than its graph. */
-  byte @Nullable [] of(Type type, GraphCodec.Encoded graph) {
+  byte @Nullable [] of(Type type, Object value, GraphCodec.Encoded graph) {
     long maxBytes = MAX_GROWTH * graph.bytes().length + ALLOWANCE_BYTES;
     if (graph.hasCycle() || graph.treeBytes() > maxBytes) {
       return null;
@@ -39,10 +39,19 @@ final class JsonCopies {
       return null;
     }
     try {
-      // Jackson calls getters, so it receives a detached copy, which cannot load an association.
-      Object copy = graphs.decode(graph.bytes());
-      encoding.checkSize(copy, maxBytes); // A getter can return much more than the fields hold.
-      return encoding.encode(copy);
+      // A value that needed no copy for its own check contains nothing of Hibernate.
+      Object copy = graph.copy();
+      Object detached = copy == null ? value : copy;
+      if (PlainData.matches(type, detached)) {
+        return encoding.writeWithin(detached, maxBytes);
+      }
+      // Other getters could change the caller's value, or return much more than the fields hold.
+      if (copy == null) {
+        copy = graphs.decode(graph.bytes());
+      }
+      byte[] json = encoding.writeWithin(copy, maxBytes);
+      encoding.checkValue(copy, json);
+      return json;
     } catch (RuntimeException | Error e) {
       // The application did not ask for these getters, so even their errors must not fail its call.
       LOG.debug("A value of the type {} is cached without a copy in JSON", type, e);

@@ -4,7 +4,9 @@ import dev.trimaran.base.reflect.ClassFields;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -50,7 +52,10 @@ final class ClassCode {
     /** Whether the code uses a class or a static object, whose hash code no field reveals. */
     boolean usesStatics;
 
-    /** Whether a method does more than assign its parameters to fields, each once and in order. */
+    /**
+     * Whether a method does more than return a field, or assign its parameters to fields, each once
+     * and in order.
+     */
     private boolean computes;
   }
 
@@ -124,10 +129,29 @@ final class ClassCode {
   /** Returns whether a record's canonical constructor does only what a generated one does. */
   static boolean onlyAssigns(Constructor<?> canonical) {
     Class<?> type = canonical.getDeclaringClass();
-    Effects effects =
-        new ClassCode(type).methods.get("<init>" + Type.getConstructorDescriptor(canonical));
     List<String> components = ClassFields.of(type).all().stream().map(Field::getName).toList();
-    return effects != null && !effects.computes && List.copyOf(effects.writes).equals(components);
+    return new ClassCode(type).onlyAssigns(canonical, components);
+  }
+
+  /** Returns whether a constructor or a setter only assigns its parameters to the given fields. */
+  boolean onlyAssigns(Executable code, List<String> fields) {
+    return onlyMoves(code, Set.of(), fields);
+  }
+
+  boolean onlyReturns(Method getter, String field) {
+    return onlyMoves(getter, Set.of(field), List.of());
+  }
+
+  private boolean onlyMoves(Executable code, Set<String> reads, List<String> writes) {
+    Effects effects =
+        methods.get(
+            code instanceof Method method
+                ? method.getName() + Type.getMethodDescriptor(method)
+                : "<init>" + Type.getConstructorDescriptor((Constructor<?>) code));
+    return effects != null
+        && !effects.computes
+        && effects.reads.equals(reads)
+        && List.copyOf(effects.writes).equals(writes);
   }
 
   private final class Scanner extends MethodVisitor {
@@ -137,6 +161,7 @@ final class ClassCode {
     private boolean isZero;
 
     private int lastParameter;
+    private int lastVariable;
 
     Scanner(Effects effects) {
       super(SpringAsmInfo.ASM_VERSION);
@@ -145,7 +170,10 @@ final class ClassCode {
 
     @Override
     public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
-      effects.computes |= opcode != Opcodes.PUTFIELD;
+      boolean isMove =
+          (opcode == Opcodes.PUTFIELD && lastVariable > 0)
+              || (opcode == Opcodes.GETFIELD && effects.reads.isEmpty());
+      effects.computes |= !isMove || !owners.contains(owner);
       if (opcode == Opcodes.GETSTATIC) {
         effects.usesStatics |= descriptor.startsWith("L") && !PORTABLE.matcher(descriptor).find();
       } else if (opcode == Opcodes.GETFIELD && owners.contains(owner)) {
@@ -162,7 +190,8 @@ final class ClassCode {
     @Override
     public void visitMethodInsn(
         int opcode, String owner, String name, String descriptor, boolean isInterface) {
-      effects.computes |= !owner.equals("java/lang/Record") || !name.equals("<init>");
+      boolean isBase = owner.equals("java/lang/Record") || owner.equals("java/lang/Object");
+      effects.computes |= !isBase || !name.equals("<init>");
       if (owners.contains(owner)
           && !name.equals("<init>")
           && !HASH_CODE.equals(name + descriptor)) {
@@ -206,7 +235,7 @@ final class ClassCode {
 
     @Override
     public void visitInsn(int opcode) {
-      effects.computes |= opcode != Opcodes.RETURN;
+      effects.computes |= opcode < Opcodes.IRETURN || opcode > Opcodes.RETURN;
       isZero =
           opcode == Opcodes.ICONST_0 || opcode == Opcodes.LCONST_0 || opcode == Opcodes.ACONST_NULL;
     }
@@ -224,6 +253,7 @@ final class ClassCode {
 
     @Override
     public void visitVarInsn(int opcode, int variable) {
+      lastVariable = variable;
       if (variable > 0) {
         effects.computes |= opcode >= Opcodes.ISTORE || variable <= lastParameter;
         lastParameter = variable;

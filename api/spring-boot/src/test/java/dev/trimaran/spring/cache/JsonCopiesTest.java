@@ -34,13 +34,37 @@ class JsonCopiesTest {
     }
   }
 
+  public static final class Counting {
+    static int totalCalls;
+    int calls;
+
+    public int getCalls() {
+      totalCalls++;
+      calls++;
+      return calls;
+    }
+  }
+
+  public static class Plain {
+    static int constructions;
+    public int id;
+
+    public Plain() {
+      constructions++;
+    }
+  }
+
   private static ClusterValues values(Map<String, String> settings) {
+    return values(Box.class, settings);
+  }
+
+  private static ClusterValues values(Class<?> type, Map<String, String> settings) {
     var beans = new DefaultListableBeanFactory();
     CacheProperties properties =
         new Binder(new MapConfigurationPropertySource(settings))
             .bindOrCreate("trimaran.cache", CacheProperties.class);
     CachePolicy policy = CachePolicy.of(properties, beans, new StandardEnvironment());
-    policy.types().declare("boxes", ResolvableType.forClass(Box.class), "the test");
+    policy.types().declare("boxes", ResolvableType.forClass(type), "the test");
     return new ClusterValues("boxes", policy, beans);
   }
 
@@ -57,6 +81,26 @@ class JsonCopiesTest {
       assertThatThrownBy(() -> JAVA_API.decode(entry)).hasMessageContaining("without a copy");
       assertThat(JAVA_API.decode(values.encode(new Box("tea")))).isEqualTo(new Box("tea"));
     }
+  }
+
+  @Test
+  void callsAGetterOnceAndOnlyOnACopy() {
+    ClusterValues values = values(Counting.class, Map.of());
+    for (int puts = 1; puts <= 3; puts++) {
+      var value = new Counting();
+      values.encode(value);
+      assertThat(value.calls).isZero();
+      assertThat(Counting.totalCalls).isEqualTo(puts);
+    }
+  }
+
+  @Test
+  void doesNotReadTheJsonOfPlainDataBack() {
+    var value = new Plain();
+    value.id = 7;
+    byte[] entry = values(Plain.class, Map.of()).encode(value);
+    assertThat(Plain.constructions).isOne();
+    assertThat(Codec.of(Plain.class).decode(entry).id).isEqualTo(7);
   }
 
   @Test
