@@ -43,8 +43,9 @@ record LoggedPut(PutRequest request, ByteBuffer value) {
           requestStart
               + CodedOutputStream.computeBytesSize(PutRequest.KEY_FIELD_NUMBER, request.getKey())
               + CodedOutputStream.computeBytesSize(PutRequest.VALUE_FIELD_NUMBER, value);
+      // ByteString.equals would compare one byte at a time.
       if (end <= entry.length
-          && value.equals(UnsafeByteOperations.unsafeWrap(entry, end - length, length))) {
+          && value.asReadOnlyByteBuffer().equals(ByteBuffer.wrap(entry, end - length, length))) {
         return ByteBuffer.wrap(entry, end - length, length);
       }
     }
