@@ -172,16 +172,18 @@ final class LeaderLeases implements LeaseTable.Listener {
     if (state == null || kind != RENEW && state.getTTL() >= 0) {
       return CompletableFuture.<@Nullable LeaseTimeToLiveResponse>completedFuture(state);
     }
-    return services
-        .node()
-        .readIndex()
-        .handle((index, failure) -> {
-          // A deposed leader obtains its read index from its successor, so success is not enough.
-          if (failure != null || services.node().view().term() != term) {
-            return null;
-          }
-          return state.getTTL() >= 0 ? state : localState(kind, request);
-        });
+    // The only member of a cluster cannot have been deposed.
+    CompletableFuture<?> confirmed =
+        services.node().isCurrent()
+            ? CompletableFuture.completedFuture(null)
+            : services.node().readIndex();
+    return confirmed.handle((index, failure) -> {
+      // A deposed leader obtains its read index from its successor, so success is not enough.
+      if (failure != null || services.node().view().term() != term) {
+        return null;
+      }
+      return state.getTTL() >= 0 ? state : localState(kind, request);
+    });
   }
 
   private CompletableFuture<LeaseTimeToLiveResponse> retry(

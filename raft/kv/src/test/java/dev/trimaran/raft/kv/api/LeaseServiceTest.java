@@ -157,6 +157,16 @@ class LeaseServiceTest {
     assertThat(List.of(answers.next().getID(), answers.next().getID())).containsExactly(5L, 6L);
   }
 
+  @Test
+  void theOnlyMemberRenewsLeasesWithoutAReadIndex() {
+    grant(5, 60);
+    fixture.node.isCurrent = true;
+    fixture.node.heldReads = new LinkedBlockingQueue<>();
+    var answers = startRenewals(5, 6);
+
+    assertThat(List.of(answers.next().getTTL(), answers.next().getTTL())).containsExactly(60L, 0L);
+  }
+
   private static <T> T next(BlockingQueue<T> reads) throws InterruptedException {
     return Objects.requireNonNull(
         reads.poll(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS), "no read index was requested");

@@ -31,6 +31,7 @@ final class LocalNode implements RaftNode {
   private volatile @Nullable NodeId leader = SELF;
   private volatile RaftException.@Nullable Reason failure;
   volatile long term = 7;
+  volatile boolean isCurrent;
 
   /** If set, receives the futures of reads, which the test then completes. */
   volatile @Nullable Queue<CompletableFuture<Long>> heldReads;
@@ -93,7 +94,7 @@ final class LocalNode implements RaftNode {
 
   @Override
   public boolean isCurrent() {
-    return false;
+    return isCurrent;
   }
 
   @Override
