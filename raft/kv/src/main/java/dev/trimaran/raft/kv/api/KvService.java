@@ -21,19 +21,16 @@ import dev.trimaran.raft.kv.machine.KvResult;
 import dev.trimaran.raft.kv.model.KvError;
 import dev.trimaran.raft.kv.txn.Responses;
 import dev.trimaran.raft.kv.txn.ResultBudget;
+import io.grpc.Status;
+import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The {@code KV} service: range reads, puts, deletes, transactions and compaction. */
 final class KvService extends KVGrpc.KVImplBase {
-
-  /**
-   * The maximum number of keys in a range read that counts as short. Short reads run directly on
-   * the calling thread or in the read-index callback. Longer reads run on a virtual thread.
-   */
-  private static final int MAX_SHORT_RANGE_KEYS = 64;
 
   /** The heap that every member needs to parse, apply and answer an operation of a transaction. */
   private static final int OPERATION_BYTES = 384;
@@ -42,6 +39,7 @@ final class KvService extends KVGrpc.KVImplBase {
   private static final int FREE_OPERATIONS = 16;
 
   private final ServiceContext services;
+  private final ReadThreads readThreads;
   private final Quota quota;
   private final CallMemory memory;
   private final PhysicalCompaction physicalCompaction;
@@ -49,6 +47,7 @@ final class KvService extends KVGrpc.KVImplBase {
   KvService(ServiceContext services, Quota quota, PhysicalCompaction physicalCompaction) {
     this.services = services;
     this.memory = services.memory();
+    this.readThreads = new ReadThreads(services.reader());
     this.quota = quota;
     this.physicalCompaction = physicalCompaction;
   }
@@ -70,13 +69,7 @@ final class KvService extends KVGrpc.KVImplBase {
     Caller caller = Authorizer.caller();
     Runnable read =
         () -> reply(observer, maxBytes, budget -> services.reader().range(caller, request, budget));
-    read(request.getSerializable(), isLong(request), read, observer);
-  }
-
-  private static boolean isLong(RangeRequest request) {
-    return !request.getRangeEnd().isEmpty()
-        && !request.getCountOnly()
-        && (request.getLimit() <= 0 || request.getLimit() > MAX_SHORT_RANGE_KEYS);
+    read(request.getSerializable(), readThreads.executor(request), read, observer);
   }
 
   /**
@@ -84,8 +77,8 @@ final class KvService extends KVGrpc.KVImplBase {
    * A serializable read runs without waiting.
    */
   private <R> void read(
-      boolean serializable, boolean isLong, Runnable read, StreamObserver<R> observer) {
-    Runnable run = isLong ? () -> Thread.startVirtualThread(read) : read;
+      boolean serializable, Executor executor, Runnable read, StreamObserver<R> observer) {
+    Runnable run = () -> executor.execute(read);
     if (serializable || services.node().isCurrent()) {
       run.run();
       return;
@@ -104,6 +97,11 @@ final class KvService extends KVGrpc.KVImplBase {
 
   private void reply(
       StreamObserver<?> observer, long maxBytes, Function<ResultBudget, KvResult> read) {
+    // A client that times out and retries must not build up a backlog of scans.
+    if (observer instanceof ServerCallStreamObserver<?> call && call.isCancelled()) {
+      observer.onError(Status.CANCELLED.asRuntimeException());
+      return;
+    }
     KvResult result;
     try {
       result = readWithin(maxBytes, read);
@@ -198,14 +196,11 @@ final class KvService extends KVGrpc.KVImplBase {
     Caller caller = Authorizer.caller();
     long maxBytes = memory.buffers().maxMessageBytes();
     if (readsOnly) {
-      boolean isLong =
-          request.getSuccessList().stream().anyMatch(o -> isLong(o.getRequestRange()))
-              || request.getFailureList().stream().anyMatch(o -> isLong(o.getRequestRange()));
       Runnable read =
           () ->
               reply(
                   observer, maxBytes, budget -> services.reader().readTxn(caller, request, budget));
-      read(RequestChecks.isSerializable(request), isLong, read, observer);
+      read(RequestChecks.isSerializable(request), readThreads.executor(request), read, observer);
     } else if (maxReadBytes(request) > maxBytes) {
       Thread.startVirtualThread(() -> writeAfterTrial(caller, request, growth, observer));
     } else {
@@ -273,7 +268,7 @@ final class KvService extends KVGrpc.KVImplBase {
         long keys = range.getRangeEnd().isEmpty() ? 1 : range.getLimit();
         long storeBytes = services.reader().sizeBytes();
         bytes +=
-            isLong(range)
+            ReadThreads.mayReturnManyKeys(range)
                 ? storeBytes
                 : Math.min(storeBytes, keys * services.limits().maxRequestBytes());
       }

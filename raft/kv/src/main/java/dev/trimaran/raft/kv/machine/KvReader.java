@@ -103,6 +103,11 @@ public final class KvReader {
     return store.keyCount();
   }
 
+  /** See {@link MvccStore#hasMoreKeysThan}. */
+  public boolean hasMoreKeysThan(KeySpan span, int limit) {
+    return store.hasMoreKeysThan(span, limit);
+  }
+
   public KvCounters counters() {
     return store.counters();
   }

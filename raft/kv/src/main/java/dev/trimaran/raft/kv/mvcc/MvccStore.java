@@ -189,6 +189,18 @@ public final class MvccStore {
   }
 
   /**
+   * Returns whether a scan would examine more than {@code limit} keys, including deleted keys. This
+   * takes no lock.
+   */
+  public boolean hasMoreKeysThan(KeySpan span, int limit) {
+    Iterator<byte[]> keys = span.within(index).keySet().iterator();
+    for (int skipped = 0; skipped < limit && keys.hasNext(); skipped++) {
+      keys.next();
+    }
+    return keys.hasNext();
+  }
+
+  /**
    * Briefly releases the read lock if compaction is waiting for the lock. The caller must hold a
    * pin.
    */

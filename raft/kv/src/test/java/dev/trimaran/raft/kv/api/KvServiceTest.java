@@ -21,12 +21,15 @@ import dev.trimaran.raft.client.etcd.TxnRequest;
 import dev.trimaran.raft.client.etcd.TxnResponse;
 import dev.trimaran.raft.kv.machine.KvCommand;
 import dev.trimaran.raft.kv.machine.KvLimits;
+import dev.trimaran.raft.kv.model.KvCounters.Counter;
 import dev.trimaran.raft.node.RaftException;
 import dev.trimaran.testsupport.Await;
 import io.grpc.Metadata;
 import io.grpc.Status.Code;
 import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -69,6 +72,24 @@ class KvServiceTest {
 
   private static RequestOp nested(TxnRequest.Builder txn) {
     return RequestOp.newBuilder().setRequestTxn(txn).build();
+  }
+
+  @Test
+  void skipsAReadThatWasCanceledWhileItWaited() {
+    var reads = new ConcurrentLinkedQueue<CompletableFuture<Long>>();
+    var request = RangeRequest.newBuilder().setKey(bytes("a"));
+    kv.range(request.build());
+    fixture.node.heldReads = reads;
+    var call = KVGrpc.newFutureStub(fixture.channel).range(request.build());
+    // Each put follows the preceding frames on the same connection.
+    kv.put(put("a", "1"));
+    call.cancel(true);
+    kv.put(put("a", "2"));
+
+    assertThat(reads).isNotEmpty();
+    reads.forEach(read -> read.complete(0L));
+
+    assertThat(fixture.machine.reader().counters().get(Counter.RANGES)).isEqualTo(1);
   }
 
   @Test
