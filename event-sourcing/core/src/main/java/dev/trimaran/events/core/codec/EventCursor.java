@@ -1,6 +1,7 @@
 package dev.trimaran.events.core.codec;
 
 import dev.trimaran.base.codec.DecodeException;
+import dev.trimaran.events.core.filter.EventSelector;
 import dev.trimaran.events.core.model.EventId;
 import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.TextSizes;
@@ -20,7 +21,10 @@ public final class EventCursor<X extends Exception> {
   /** Provides the bytes of a command. */
   public interface Source<X extends Exception> {
 
-    /** Returns one or more bytes, starting at an offset. They are valid until the next call. */
+    /**
+     * Returns one or more bytes in a heap buffer, starting at an offset. They are valid until the
+     * next call.
+     */
     ByteBuffer from(int offset) throws X;
   }
 
@@ -42,10 +46,15 @@ public final class EventCursor<X extends Exception> {
   private final int size;
   private final int kind;
 
-  /** The bytes that start at {@link #windowOffset}. */
-  private ByteBuffer window = ByteBuffer.wrap(EventBytes.EMPTY);
+  /**
+   * Holds the byte at each offset from {@link #windowStart} to {@link #windowEnd}, exclusive, at
+   * the index {@code offset + windowShift}. A buffer would cost several calls for each byte.
+   */
+  private byte[] window = EventBytes.EMPTY;
 
-  private int windowOffset;
+  private int windowStart;
+  private int windowEnd;
+  private int windowShift;
 
   /** The offset of the next byte to parse. */
   private int offset;
@@ -195,6 +204,19 @@ public final class EventCursor<X extends Exception> {
     return new StoredEvent(name, created, event, isScavenged());
   }
 
+  /** Tests the current event without copying its data. A scavenged event is never selected. */
+  public boolean isSelected(EventSelector selector, long position) throws X, DecodeException {
+    if (isScavenged()) {
+      return false;
+    }
+    if (isTombstone()) {
+      return selector.selects(position, stream(), read(0).event().type());
+    }
+    offset = start + 1 + ID_BYTES;
+    readType();
+    return selector.selects(position, stream(), type);
+  }
+
   private void readType() throws X, DecodeException {
     int typeOffset = offset;
     int length = count();
@@ -209,11 +231,11 @@ public final class EventCursor<X extends Exception> {
   /** Returns whether the text is ASCII and the window continues with it. */
   private boolean isNext(String text) throws X, DecodeException {
     int at = load();
-    if (window.limit() - at < text.length()) {
+    if (windowEnd - offset < text.length()) {
       return false;
     }
     for (int i = 0; i < text.length(); i++) {
-      if (window.get(at + i) != text.charAt(i)) {
+      if (window[at + i] != text.charAt(i)) {
         return false;
       }
     }
@@ -269,12 +291,19 @@ public final class EventCursor<X extends Exception> {
 
   /** Makes the window contain the next byte, and returns its index there. */
   private int load() throws X, DecodeException {
-    if (offset < windowOffset || offset - windowOffset >= window.limit()) {
-      require(1);
-      window = source.from(offset).slice();
-      windowOffset = offset;
+    if (offset < windowStart || offset >= windowEnd) {
+      moveWindow();
     }
-    return offset - windowOffset;
+    return offset + windowShift;
+  }
+
+  private void moveWindow() throws X, DecodeException {
+    require(1);
+    ByteBuffer bytes = source.from(offset);
+    window = bytes.array();
+    windowStart = offset;
+    windowEnd = offset + bytes.remaining();
+    windowShift = bytes.arrayOffset() + bytes.position() - offset;
   }
 
   private void require(long bytes) throws DecodeException {
@@ -286,14 +315,14 @@ public final class EventCursor<X extends Exception> {
   private int u8() throws X, DecodeException {
     int at = load();
     offset++;
-    return window.get(at) & 0xff;
+    return window[at] & 0xff;
   }
 
   private long i64() throws X, DecodeException {
     int at = load();
-    if (window.limit() - at >= Long.BYTES) {
+    if (windowEnd - offset >= Long.BYTES) {
       offset += Long.BYTES;
-      return window.getLong(at);
+      return ByteBuffer.wrap(window).getLong(at);
     }
     long value = 0;
     for (int i = 0; i < Long.BYTES; i++) {
@@ -342,8 +371,8 @@ public final class EventCursor<X extends Exception> {
     int filled = 0;
     while (filled < array.length) {
       int at = load();
-      int count = Math.min(array.length - filled, window.limit() - at);
-      window.get(at, array, filled, count);
+      int count = Math.min(array.length - filled, windowEnd - offset);
+      System.arraycopy(window, at, array, filled, count);
       filled += count;
       offset += count;
     }

@@ -17,12 +17,27 @@ public sealed interface EventFilter {
     STREAM,
     TYPE;
 
-    String of(RecordedEvent event) {
-      return this == STREAM ? event.stream() : event.type();
+    String of(String stream, String type) {
+      return this == STREAM ? stream : type;
     }
   }
 
-  boolean matches(RecordedEvent event);
+  boolean matches(String stream, String type);
+
+  default boolean matches(RecordedEvent event) {
+    return matches(event.stream(), event.type());
+  }
+
+  /** Returns a selector for one page, which selects at least the matching events. */
+  default EventSelector selector() {
+    // Stream names rarely repeat, so testing an expression twice would cost more than it saves.
+    if (this instanceof All
+        || (this instanceof Matching matching && matching.subject == Subject.STREAM)) {
+      return EventSelector.ALL;
+    }
+    EventFilter filter = forOnePage();
+    return (position, stream, type) -> filter.matches(stream, type);
+  }
 
   /**
    * Returns an equivalent filter that may store its result for each name. It is not thread-safe,
@@ -35,7 +50,7 @@ public sealed interface EventFilter {
   /** Matches every event. */
   record All() implements EventFilter {
     @Override
-    public boolean matches(RecordedEvent event) {
+    public boolean matches(String stream, String type) {
       return true;
     }
   }
@@ -47,8 +62,8 @@ public sealed interface EventFilter {
     }
 
     @Override
-    public boolean matches(RecordedEvent event) {
-      String text = subject.of(event);
+    public boolean matches(String stream, String type) {
+      String text = subject.of(stream, type);
       for (String prefix : prefixes) {
         if (text.startsWith(prefix)) {
           return true;
@@ -64,8 +79,8 @@ public sealed interface EventFilter {
    */
   record Matching(Subject subject, Predicate<String> test) implements EventFilter {
     @Override
-    public boolean matches(RecordedEvent event) {
-      return test.test(subject.of(event));
+    public boolean matches(String stream, String type) {
+      return test.test(subject.of(stream, type));
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.trimaran.events.core.subscription;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.events.core.filter.EventFilter;
+import dev.trimaran.events.core.filter.EventSelector;
 import dev.trimaran.events.core.model.PlantedBug;
 import dev.trimaran.events.core.model.RecordedEvent;
 import java.util.List;
@@ -69,9 +70,33 @@ public final class AllSubscription {
   }
 
   /**
+   * Returns a selector for the next page. Besides the matching events, {@link #page} needs each
+   * event before which a checkpoint is due.
+   */
+  public EventSelector selector() {
+    EventSelector matching = filter.selector();
+    if (matching == EventSelector.ALL) {
+      return matching;
+    }
+    return new EventSelector() {
+      private long planned = checkpoint;
+
+      @Override
+      public boolean selects(long position, String stream, String type) {
+        if (position - 1 - planned < interval) {
+          return matching.selects(position, stream, type);
+        }
+        planned = position - 1;
+        return true;
+      }
+    };
+  }
+
+  /**
    * Processes a page that was read starting at {@link #next}.
    *
    * @param events the events in the page, in order, except those that have been removed from disk
+   *     or that {@link #selector} has rejected
    * @param end the end position of the page, exclusive
    * @param logEnd the position that the next event in the log will be assigned
    */

@@ -194,12 +194,11 @@ final class ReadCall implements ReadThreads.ReadTask {
       int max = (int) Math.min(Math.max(remaining, dropped), services.config().pageEvents());
       long start = from;
       EventReader.AllPage page =
-          replies.nextAllPage(
-              bytes -> streams.all(options.filter(), start, options.direction(), max, bytes));
+          replies.nextAllPage(bytes -> streams.all(options, filter.selector(), start, max, bytes));
       if (filter.equals(EventFilter.ALL)) {
         replies.reserveFor(page.events());
       }
-      scanned += page.events().size();
+      scanned += max;
       EventFilter pageFilter = filter.forOnePage();
       for (RecordedEvent event : page.events()) {
         if (remaining > 0 && pageFilter.matches(event) && replies.event(event)) {

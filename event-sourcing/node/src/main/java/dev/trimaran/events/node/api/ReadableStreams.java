@@ -1,6 +1,7 @@
 package dev.trimaran.events.node.api;
 
 import dev.trimaran.events.core.filter.EventFilter;
+import dev.trimaran.events.core.filter.EventSelector;
 import dev.trimaran.events.core.group.EventSizes;
 import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.RecordedEvent;
@@ -131,11 +132,13 @@ final class ReadableStreams {
   }
 
   /** Reads a page of {@code $all}, or of the index that the filter names. */
-  EventReader.AllPage all(EventFilter filter, long from, Direction direction, int max, int maxBytes)
+  EventReader.AllPage all(
+      ReadOptions options, EventSelector selector, long from, int max, int maxBytes)
       throws IOException {
-    String index = index(filter);
+    String index = index(options.filter());
+    Direction direction = options.direction();
     return index.isEmpty()
-        ? reader.readAll(from, direction, max, maxBytes)
+        ? reader.readAll(from, direction, max, maxBytes, selector)
         : links.readIndex(index, from, direction, max, maxBytes);
   }
 

@@ -2,7 +2,6 @@ package dev.trimaran.events.node.api;
 
 import com.google.protobuf.Timestamp;
 import dev.trimaran.events.client.streams.ReadResp;
-import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.EventId;
 import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamState;
@@ -85,9 +84,9 @@ final class SubscriptionCall implements SubscriptionSink {
       EventReader.AllPage page =
           replies.nextAllPage(bytes ->
               streams.all(
-                  options.filter(),
+                  options,
+                  subscription.selector(),
                   subscription.next(),
-                  Direction.FORWARDS,
                   services.config().pageEvents(),
                   bytes));
       long logEnd = Math.max(page.next(), page.end() ? page.next() : reader.nextPosition());

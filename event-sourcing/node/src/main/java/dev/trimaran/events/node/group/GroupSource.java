@@ -166,7 +166,8 @@ final class GroupSource {
   private GroupInput.Page page(long from, int max, int maxBytes) throws IOException {
     if (definition.key().readsAll()) {
       // Scan more events than requested, because a selective filter drops most of them.
-      EventReader.AllPage page = reader.readAll(from, Direction.FORWARDS, SCAN_EVENTS, maxBytes);
+      EventReader.AllPage page =
+          reader.readAll(from, Direction.FORWARDS, SCAN_EVENTS, maxBytes, filter.selector());
       EventFilter pageFilter = filter.forOnePage();
       return convert(
           new Found(page.events(), page.next(), page.end()),

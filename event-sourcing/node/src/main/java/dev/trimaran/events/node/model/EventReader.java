@@ -1,6 +1,7 @@
 package dev.trimaran.events.node.model;
 
 import dev.trimaran.base.memory.MemoryPool;
+import dev.trimaran.events.core.filter.EventSelector;
 import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamMetadata;
@@ -77,6 +78,16 @@ public interface EventReader {
    *     if it exceeds this size
    */
   AllPage readAll(long from, Direction direction, int maxEvents, int maxBytes) throws IOException;
+
+  /**
+   * Reads {@code $all}, but may omit the events that the selector rejects. The limits also count
+   * those events.
+   */
+  default AllPage readAll(
+      long from, Direction direction, int maxEvents, int maxBytes, EventSelector selector)
+      throws IOException {
+    return readAll(from, direction, maxEvents, maxBytes);
+  }
 
   /**
    * Reads the events of a stream that are visible under its metadata limits ({@code $maxCount},

@@ -2,8 +2,11 @@ package dev.trimaran.events.node.read;
 
 import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.memory.HeapSizes;
+import dev.trimaran.events.core.codec.CommandCodec;
 import dev.trimaran.events.core.codec.EventCursor;
 import dev.trimaran.events.core.codec.StoredEvent;
+import dev.trimaran.events.core.filter.EventSelector;
+import dev.trimaran.events.core.model.EventId;
 import dev.trimaran.events.node.memory.LruCache;
 import dev.trimaran.events.node.model.ReadMeter;
 import dev.trimaran.events.node.storage.EventIndex;
@@ -39,6 +42,10 @@ final class EntryEvents implements AutoCloseable {
   /** Interrupting any reader closes the file channel that all readers share. */
   private static final int MAX_ATTEMPTS = 5;
 
+  /** The placeholder for an event that the selector rejects. */
+  static final StoredEvent REJECTED =
+      new StoredEvent("", 0, CommandCodec.tombstoneEvent(new EventId(1, 1)), true);
+
   /**
    * What all reads of a reader share.
    *
@@ -54,6 +61,7 @@ final class EntryEvents implements AutoCloseable {
 
   private final Sources sources;
   private final PageBudget budget;
+  private final EventSelector selector;
   private List<Entry> entries = List.of();
   private long entriesBytes;
 
@@ -63,21 +71,23 @@ final class EntryEvents implements AutoCloseable {
   private @Nullable LargeCommand large;
   private @Nullable CommandMap map;
 
-  EntryEvents(Sources sources, PageBudget budget) {
+  EntryEvents(Sources sources, PageBudget budget, EventSelector selector) {
     this.sources = sources;
     this.budget = budget;
+    this.selector = selector;
   }
 
   /**
-   * Reads an event, or returns null if it does not fit into the page.
+   * Reads an event, or returns null if it does not fit into the page. A rejected event also takes
+   * room in the page, which bounds the duration of a read.
    *
    * @param last a read-ahead hint: the last entry that the caller is likely to need
    * @param number the number of the event within the entry
    */
-  @Nullable StoredEvent read(long entry, long last, int number) throws IOException {
+  @Nullable StoredEvent read(long entry, long last, int number, long position) throws IOException {
     for (int attempt = 1; ; attempt++) {
       try {
-        return decode(seek(entry, last, number));
+        return decode(seek(entry, last, number), position);
       } catch (DecodeException e) {
         throw mismatch(entry, "does not match the index: " + e.getMessage());
       } catch (ClosedChannelException e) {
@@ -89,13 +99,18 @@ final class EntryEvents implements AutoCloseable {
     }
   }
 
-  private @Nullable StoredEvent decode(EventCursor<IOException> event)
+  private @Nullable StoredEvent decode(EventCursor<IOException> event, long position)
       throws IOException, DecodeException {
     int data = Math.min(event.dataBytes(), sources.maxArrayBytes);
     int metadata = Math.min(event.metadataBytes(), sources.maxArrayBytes);
     long overhead = event.overheadBytes();
     if (!budget.fits((long) data + metadata, overhead)) {
       return null;
+    }
+    if (selector != EventSelector.ALL && !event.isSelected(selector, position)) {
+      ReadMeter.reserve(overhead); // The selector and later events may keep its names.
+      budget.take((long) data + metadata, overhead);
+      return REJECTED;
     }
     ReadMeter.reserve(overhead + HeapSizes.ofArray(data) + HeapSizes.ofArray(metadata));
     StoredEvent stored = event.read(sources.maxArrayBytes);

@@ -1,6 +1,7 @@
 package dev.trimaran.events.node.read;
 
 import dev.trimaran.events.core.codec.StoredEvent;
+import dev.trimaran.events.core.filter.EventSelector;
 import dev.trimaran.events.core.index.EventLocation;
 import dev.trimaran.events.core.index.EventLocations;
 import dev.trimaran.events.core.model.RecordedEvent;
@@ -29,6 +30,9 @@ final class EventFetcher {
   /** Enough of an event's data to tell whether it is encrypted, and with which key. */
   private static final int PREFIX_BYTES = 64;
 
+  /** Counts as scavenged, so that it advances a page without being returned to readers. */
+  private static final FetchedEvent REJECTED = fetched(EntryEvents.REJECTED, -1, -1);
+
   private final EntryEvents.Sources sources;
 
   EventFetcher(EventIndex index, LogReader log) {
@@ -49,26 +53,31 @@ final class EventFetcher {
   }
 
   /**
-   * Reads the events at consecutive positions, until one does not fit.
+   * Reads the events at consecutive positions, until one does not fit. An event that the selector
+   * rejects is returned as {@link #REJECTED}.
    *
    * @param from the first position
    * @param to the end position, exclusive; must be greater than {@code from}
    */
-  List<FetchedEvent> range(IndexView view, long from, long to, PageBudget budget)
+  List<FetchedEvent> range(
+      IndexView view, long from, long to, PageBudget budget, EventSelector selector)
       throws IOException {
     List<FetchedEvent> fetched = new ArrayList<>((int) Math.min(to - from, 1024));
-    try (var entries = new EntryEvents(sources, budget)) {
+    try (var entries = new EntryEvents(sources, budget, selector)) {
       long at = from;
       while (at < to) {
         EventLocations locations =
             view.segmentAt(at).locations(at, (int) Math.min(to - at, MAX_LOCATIONS));
         long last = locations.entry(locations.end() - 1);
         for (; at < locations.end(); at++) {
-          StoredEvent stored = entries.read(locations.entry(at), last, locations.number(at));
+          StoredEvent stored = entries.read(locations.entry(at), last, locations.number(at), at);
           if (stored == null) {
             return fetched;
           }
-          fetched.add(fetched(stored, at, locations.revision(at)));
+          fetched.add(
+              stored == EntryEvents.REJECTED
+                  ? REJECTED
+                  : fetched(stored, at, locations.revision(at)));
         }
       }
     }
@@ -85,7 +94,7 @@ final class EventFetcher {
   List<FetchedEvent> list(IndexView view, long[] positions, int from, int to, PageBudget budget)
       throws IOException {
     List<FetchedEvent> fetched = new ArrayList<>(Math.min(to - from, MAX_LOCATIONS));
-    try (var entries = new EntryEvents(sources, budget)) {
+    try (var entries = new EntryEvents(sources, budget, EventSelector.ALL)) {
       for (int start = from; start < to; start += MAX_LOCATIONS) {
         EventLocation[] locations =
             locations(view, positions, start, Math.min(to, start + MAX_LOCATIONS));
@@ -94,7 +103,11 @@ final class EventFetcher {
           lastNearby = lastNearby(locations, positions, start, Math.max(lastNearby, i));
           EventLocation location = locations[i];
           StoredEvent stored =
-              entries.read(location.entry(), locations[lastNearby].entry(), location.number());
+              entries.read(
+                  location.entry(),
+                  locations[lastNearby].entry(),
+                  location.number(),
+                  positions[start + i]);
           if (stored == null) {
             return fetched;
           }

@@ -3,6 +3,7 @@ package dev.trimaran.events.node.read;
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.memory.MemoryPool;
 import dev.trimaran.base.memory.Purpose;
+import dev.trimaran.events.core.filter.EventSelector;
 import dev.trimaran.events.core.index.IndexTerm;
 import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.EventQuery;
@@ -114,10 +115,17 @@ public final class LogEventReader implements EventReader, LinkReader, QueryReade
   @Override
   public AllPage readAll(long from, Direction direction, int maxEvents, int maxBytes)
       throws IOException {
+    return readAll(from, direction, maxEvents, maxBytes, EventSelector.ALL);
+  }
+
+  @Override
+  public AllPage readAll(
+      long from, Direction direction, int maxEvents, int maxBytes, EventSelector selector)
+      throws IOException {
     check(from, maxEvents, maxBytes);
     return switch (direction) {
-      case FORWARDS -> all.forwards(index.view(), from, maxEvents, maxBytes);
-      case BACKWARDS -> all.backwards(index.view(), from, maxEvents, maxBytes);
+      case FORWARDS -> all.forwards(index.view(), from, maxEvents, maxBytes, selector);
+      case BACKWARDS -> all.backwards(index.view(), from, maxEvents, maxBytes, selector);
     };
   }
 

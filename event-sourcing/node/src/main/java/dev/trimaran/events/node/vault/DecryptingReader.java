@@ -2,6 +2,7 @@ package dev.trimaran.events.node.vault;
 
 import dev.trimaran.base.memory.HeapSizes;
 import dev.trimaran.base.memory.MemoryPool;
+import dev.trimaran.events.core.filter.EventSelector;
 import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.EventQuery;
 import dev.trimaran.events.core.model.ProposedEvent;
@@ -147,6 +148,13 @@ public final class DecryptingReader implements EventReader, LinkReader, QueryRea
   public AllPage readAll(long from, Direction direction, int maxEvents, int maxBytes)
       throws IOException {
     return decrypt(events.readAll(from, direction, maxEvents, maxBytes));
+  }
+
+  @Override
+  public AllPage readAll(
+      long from, Direction direction, int maxEvents, int maxBytes, EventSelector selector)
+      throws IOException {
+    return decrypt(events.readAll(from, direction, maxEvents, maxBytes, selector));
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.trimaran.events.node.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.events.core.filter.EventFilter;
+import dev.trimaran.events.core.filter.EventSelector;
 import dev.trimaran.events.core.index.Hashes;
 import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.EventCommand;
@@ -10,6 +11,8 @@ import dev.trimaran.events.core.model.EventId;
 import dev.trimaran.events.core.model.ExpectedRevision;
 import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.RecordedEvent;
+import dev.trimaran.events.core.subscription.AllSubscription;
+import dev.trimaran.events.core.subscription.SubscriptionSink;
 import dev.trimaran.events.node.model.KnownTargets;
 import dev.trimaran.events.node.model.LinkReader;
 import java.io.IOException;
@@ -113,6 +116,69 @@ final class ReadCostTest {
     assertThat(store.reader.readStream("sparse", 0, Direction.FORWARDS, 10, PAGE_BYTES).events())
         .hasSize(10);
     assertThat(store.log.entriesRead).isEqualTo(10);
+  }
+
+  private List<String> messages(EventFilter filter, int interval, boolean selects)
+      throws IOException {
+    List<String> messages = new ArrayList<>();
+    var sink =
+        new SubscriptionSink() {
+          @Override
+          public void event(RecordedEvent event) {
+            messages.add("event " + event.position());
+          }
+
+          @Override
+          public void checkpoint(long position) {
+            messages.add("checkpoint " + position);
+          }
+
+          @Override
+          public void caughtUp(long last) {
+            messages.add("caught up " + last);
+          }
+
+          @Override
+          public void fellBehind(long last) {
+            messages.add("fell behind " + last);
+          }
+        };
+    var subscription = new AllSubscription(-1, filter, interval);
+    while (subscription.next() < store.events.size()) {
+      EventSelector selector = selects ? subscription.selector() : EventSelector.ALL;
+      var page = store.reader.readAll(subscription.next(), Direction.FORWARDS, 17, 100, selector);
+      subscription.page(page.events(), page.next(), store.events.size(), sink);
+    }
+    return messages;
+  }
+
+  @Test
+  void skippingRejectedEventsChangesNeitherEventsNorCheckpoints() throws IOException {
+    for (int i = 0; i < 120; i++) {
+      store.append("s-" + i % 5, store.event("t" + i % 7, i % 13));
+      if (i % 11 < 3) {
+        store.scavenge(i);
+      }
+    }
+    tombstone("s-1");
+    store.publish();
+
+    for (EventFilter filter :
+        List.of(
+            new EventFilter.Prefix(EventFilter.Subject.STREAM, List.of("s-1")),
+            new EventFilter.Prefix(EventFilter.Subject.TYPE, List.of("t2", "$")),
+            new EventFilter.Matching(EventFilter.Subject.TYPE, "t3"::equals))) {
+      for (int interval = 1; interval < 20; interval += 3) {
+        assertThat(messages(filter, interval, true)).isEqualTo(messages(filter, interval, false));
+      }
+      var all = store.reader.readAll(200, Direction.BACKWARDS, 200, PAGE_BYTES);
+      var selected =
+          store.reader.readAll(200, Direction.BACKWARDS, 200, PAGE_BYTES, filter.selector());
+      assertThat(selected.events().stream().map(RecordedEvent::position))
+          .isNotEmpty()
+          .isEqualTo(
+              all.events().stream().filter(filter::matches).map(RecordedEvent::position).toList());
+    }
   }
 
   @Test
