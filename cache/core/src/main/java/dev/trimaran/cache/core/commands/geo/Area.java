@@ -8,8 +8,9 @@ import java.util.Set;
  *
  * @param halfWidth the radius, or half of the box's width, in meters
  * @param halfHeight the radius, or half of the box's height, in meters
+ * @param centerCosine the cosine of the center's latitude
  */
-record Area(Point center, double halfWidth, double halfHeight, boolean isBox) {
+record Area(Point center, double halfWidth, double halfHeight, boolean isBox, double centerCosine) {
 
   /** Half of the equator in the Web Mercator projection, in meters. */
   private static final double HALF_EQUATOR_METERS = 20037726.37;
@@ -21,6 +22,13 @@ record Area(Point center, double halfWidth, double halfHeight, boolean isBox) {
     {0, 0}, {0, 1}, {0, -1}, {1, 0}, {-1, 0}, {1, 1}, {-1, 1}, {1, -1}, {-1, -1}
   };
 
+  /** A factor that is much larger than the rounding errors of a distance. */
+  private static final double ROUNDING_MARGIN = 1.000001;
+
+  Area(Point center, double halfWidth, double halfHeight, boolean isBox) {
+    this(center, halfWidth, halfHeight, isBox, StrictMath.cos(Point.radians(center.latitude())));
+  }
+
   /** Returns the distance of a point from the center in meters, or -1 if the point is outside. */
   double distanceIfInside(Point point) {
     if (isBox
@@ -28,8 +36,30 @@ record Area(Point center, double halfWidth, double halfHeight, boolean isBox) {
             || point.distanceTo(new Point(center.longitude(), point.latitude())) > halfWidth)) {
       return -1;
     }
+    if (!isBox && minDistance(point) > halfWidth * ROUNDING_MARGIN) {
+      return -1;
+    }
     double distance = center.distanceTo(point);
     return isBox || distance <= halfWidth ? distance : -1;
+  }
+
+  /**
+   * Returns a lower bound for a point's distance from the center, which rules out most members of
+   * the cells without trigonometry. This is the haversine formula with a lower bound for each
+   * function.
+   */
+  private double minDistance(Point point) {
+    double latitudes = Math.abs(Point.radians(point.latitude()) - Point.radians(center.latitude()));
+    double longitudes =
+        Math.abs(Point.radians(point.longitude()) - Point.radians(center.longitude()));
+    double north = minSine(latitudes / 2);
+    double east = minSine(longitudes / 2);
+    double cosines = centerCosine * Math.max(0, centerCosine - latitudes);
+    return 2 * Point.EARTH_RADIUS_METERS * Math.sqrt(north * north + cosines * east * east);
+  }
+
+  private static double minSine(double radians) {
+    return Math.max(0, radians - radians * radians * radians / 6);
   }
 
   /** Returns up to nine distinct cells that together cover the area. */

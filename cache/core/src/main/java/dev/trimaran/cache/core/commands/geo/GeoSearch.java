@@ -14,7 +14,6 @@ import dev.trimaran.cache.core.store.packed.View;
 import dev.trimaran.cache.core.store.ranked.Bound;
 import dev.trimaran.cache.core.store.ranked.RankedMembers;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 
 /** Finds the members in an area, and returns or stores them. */
@@ -83,7 +82,8 @@ final class GeoSearch {
 
   private static void keepBest(List<Match> matches, SearchRequest request) {
     if (request.order != 0) {
-      matches.sort(Comparator.comparingDouble(match -> request.order * match.distance()));
+      matches.sort((one, other) ->
+          Double.compare(request.order * one.distance(), request.order * other.distance()));
     }
     matches.subList((int) Math.min(matches.size(), request.count), matches.size()).clear();
   }

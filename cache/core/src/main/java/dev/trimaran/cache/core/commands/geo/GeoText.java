@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import dev.trimaran.cache.core.commands.spec.Call;
 import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.protocol.reply.Reply;
-import java.math.BigDecimal;
-import java.math.RoundingMode;
+import dev.trimaran.cache.core.protocol.text.Decimals;
+import dev.trimaran.cache.core.protocol.text.LongDouble;
 import java.util.Locale;
 
 /** Parses units, and formats distances, coordinates and geohashes as Redis 7.0 does. */
@@ -34,13 +34,11 @@ final class GeoText {
     if (Double.isInfinite(value)) {
       return value > 0 ? "inf" : "-inf";
     }
-    String digits =
-        new BigDecimal(Math.abs(value)).setScale(decimals, RoundingMode.HALF_EVEN).toPlainString();
-    return Math.copySign(1, value) < 0 ? "-" + digits : digits;
+    return new String(Decimals.fixed(value, decimals), US_ASCII);
   }
 
   static void writeDistance(Reply reply, double distance) {
-    reply.bulk(fixed(distance, 4));
+    reply.bulk(Decimals.fixed(distance, 4));
   }
 
   static void writePoint(Reply reply, Point point) {
@@ -50,13 +48,9 @@ final class GeoText {
   }
 
   private static void writeCoordinate(Reply reply, double degrees) {
-    String text =
-        new BigDecimal(degrees)
-            .setScale(17, RoundingMode.HALF_EVEN)
-            .stripTrailingZeros()
-            .toPlainString();
+    byte[] text = LongDouble.text(LongDouble.of(degrees));
     if (reply.resp3()) {
-      reply.raw(("," + text + "\r\n").getBytes(US_ASCII));
+      reply.raw(("," + new String(text, US_ASCII) + "\r\n").getBytes(US_ASCII));
     } else {
       reply.bulk(text);
     }

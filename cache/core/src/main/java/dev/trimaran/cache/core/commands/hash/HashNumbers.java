@@ -10,7 +10,6 @@ import dev.trimaran.cache.core.store.keyspace.Access;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import dev.trimaran.cache.core.store.packed.ValueLimits;
 import dev.trimaran.cache.core.store.packed.View;
-import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 
 /** Implements {@code HINCRBY} and {@code HINCRBYFLOAT}. */
@@ -62,16 +61,16 @@ final class HashNumbers {
   void addFloat(Call call) {
     View value = new View();
     View field = new View();
-    BigDecimal increment =
+    LongDouble increment =
         decimal(value.of(call.arguments(), 3), CommandErrors.NOT_A_FLOAT, INFINITE);
     long handle = hashes.find(call, Access.WRITE);
     HashValue hash = Hashes.atOrNew(call, handle);
     field.of(call.arguments(), 2);
-    BigDecimal before =
+    LongDouble before =
         hash.find(field, value)
             ? decimal(value, NOT_A_FLOAT, CommandErrors.NAN_OR_INFINITY)
-            : BigDecimal.ZERO;
-    BigDecimal sum = LongDouble.add(before, increment);
+            : LongDouble.ZERO;
+    LongDouble sum = LongDouble.add(before, increment);
     if (sum == null) {
       throw CommandErrors.NAN_OR_INFINITY;
     }
@@ -97,12 +96,12 @@ final class HashNumbers {
     }
   }
 
-  private static BigDecimal decimal(
+  private static LongDouble decimal(
       View text, CommandException invalidError, CommandException infiniteError) {
     if (LongDouble.isInfinite(text.array(), text.offset(), text.length())) {
       throw infiniteError;
     }
-    BigDecimal number = LongDouble.parse(text.array(), text.offset(), text.length());
+    LongDouble number = LongDouble.parse(text.array(), text.offset(), text.length());
     if (number == null) {
       throw invalidError;
     }

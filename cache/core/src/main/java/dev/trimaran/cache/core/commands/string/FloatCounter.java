@@ -11,7 +11,6 @@ import dev.trimaran.cache.core.protocol.text.LongDouble;
 import dev.trimaran.cache.core.store.keyspace.Access;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import dev.trimaran.cache.core.store.keyspace.StringValue;
-import java.math.BigDecimal;
 
 /**
  * Implements {@code INCRBYFLOAT}. As in Redis, the sum is computed with the precision of C's {@code
@@ -32,7 +31,7 @@ final class FloatCounter {
     Keyspace keys = call.keys();
     Arguments args = call.arguments();
     long handle = call.find(1, Access.WRITE, ValueType.STRING);
-    BigDecimal before = BigDecimal.ZERO;
+    LongDouble before = LongDouble.ZERO;
     boolean finite = true;
     long expiryTime = Keyspace.NO_EXPIRY;
     if (handle != Keyspace.ABSENT) {
@@ -42,9 +41,9 @@ final class FloatCounter {
       expiryTime = keys.expiryTime(handle);
     }
     boolean infinite = LongDouble.isInfinite(args.array(), args.offset(2), args.length(2));
-    BigDecimal increment =
-        infinite ? BigDecimal.ZERO : number(args.array(), args.offset(2), args.length(2));
-    BigDecimal sum = finite && !infinite ? LongDouble.add(before, increment) : null;
+    LongDouble increment =
+        infinite ? LongDouble.ZERO : number(args.array(), args.offset(2), args.length(2));
+    LongDouble sum = finite && !infinite ? LongDouble.add(before, increment) : null;
     if (sum == null) {
       throw CommandErrors.NAN_OR_INFINITY;
     }
@@ -56,8 +55,8 @@ final class FloatCounter {
     call.reply().bulk(text);
   }
 
-  private static BigDecimal number(byte[] array, int offset, int length) {
-    BigDecimal number = LongDouble.parse(array, offset, length);
+  private static LongDouble number(byte[] array, int offset, int length) {
+    LongDouble number = LongDouble.parse(array, offset, length);
     if (number == null) {
       throw CommandErrors.NOT_A_FLOAT;
     }

@@ -67,13 +67,17 @@ public final class Doubles {
 
   /**
    * Parses a short decimal number without an exponent. This fast path gives a correctly rounded
-   * result. Returns NaN for any other input.
+   * result. Returns NaN if the input needs the general parser.
    */
   private static double parseShort(byte[] array, int offset, int length) {
     boolean negative = length > 0 && array[offset] == '-';
     int at = negative ? offset + 1 : offset;
     int end = offset + length;
-    if (end - at > EXACT_DIGITS || at == end) {
+    if (end - at > EXACT_DIGITS) {
+      LongDouble wide = LongDouble.parsePlain(array, offset, length);
+      return wide == null ? Double.NaN : wide.toDouble();
+    }
+    if (at == end) {
       return Double.NaN;
     }
     long digits = 0;

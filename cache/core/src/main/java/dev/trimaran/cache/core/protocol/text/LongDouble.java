@@ -2,7 +2,6 @@ package dev.trimaran.cache.core.protocol.text;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -10,10 +9,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * Emulates C's {@code long double} arithmetic on x86, which Redis uses for {@code INCRBYFLOAT} and
  * {@code HINCRBYFLOAT}. That type has a 64-bit mantissa and a 15-bit exponent, and rounds to
- * nearest with ties to even. This class represents each {@code long double} by a {@link BigDecimal}
- * with exactly the same value.
+ * nearest with ties to even. The value is {@code mantissa * 2^exponent}.
+ *
+ * @param mantissa an unsigned number whose highest bit is set, or 0
  */
-public final class LongDouble {
+public record LongDouble(boolean negative, long mantissa, int exponent) {
+
+  public static final LongDouble ZERO = normalize(false, 0, 0, 0);
+
+  private static final long HIGHEST_BIT = 1L << 63;
+
+  /** The number of mantissa bits that a {@code double} lacks. */
+  private static final int EXTRA_BITS = Long.SIZE - Double.PRECISION;
 
   private static final int MANTISSA_BITS = 64;
   private static final int MAX_EXPONENT = 16384;
@@ -23,7 +30,17 @@ public final class LongDouble {
   private static final int PRINTED_DECIMALS = 17;
   private static final BigInteger TWO = BigInteger.TWO;
 
-  private LongDouble() {}
+  /** Converts a finite double, which is always exact. */
+  public static LongDouble of(double value) {
+    long bits = Double.doubleToRawLongBits(value);
+    int exponent = Math.getExponent(value);
+    // A subnormal number has no implicit leading bit.
+    long mantissa =
+        exponent < Double.MIN_EXPONENT
+            ? bits << (EXTRA_BITS + 1)
+            : bits << EXTRA_BITS | HIGHEST_BIT;
+    return normalize(bits < 0, mantissa, 0, exponent - (MANTISSA_BITS - 1));
+  }
 
   /** Returns whether the bytes spell infinity, such as {@code inf}. */
   public static boolean isInfinite(byte[] array, int offset, int length) {
@@ -31,7 +48,11 @@ public final class LongDouble {
   }
 
   /** Parses a number. Returns null if the text is invalid or out of range. */
-  public static @Nullable BigDecimal parse(byte[] array, int offset, int length) {
+  public static @Nullable LongDouble parse(byte[] array, int offset, int length) {
+    LongDouble plain = parsePlain(array, offset, length);
+    if (plain != null) {
+      return plain;
+    }
     if (length == 0 || length >= MAX_LENGTH) {
       return null;
     }
@@ -49,6 +70,51 @@ public final class LongDouble {
     } catch (NumberFormatException e) {
       return null;
     }
+  }
+
+  /**
+   * Parses a number with at most 18 digits on each side of the point, and without an exponent.
+   * Returns null for any other text.
+   */
+  static @Nullable LongDouble parsePlain(byte[] array, int offset, int length) {
+    boolean negative = length > 0 && array[offset] == '-';
+    int start = negative ? offset + 1 : offset;
+    int end = offset + length;
+    int point = start;
+    while (point < end && point - start <= Numbers.SAFE_DIGITS && array[point] != '.') {
+      point++;
+    }
+    int places = Math.max(0, end - point - 1);
+    if (point == start
+        || Math.max(point - start, places) > Numbers.SAFE_DIGITS
+        || !Numbers.isDigits(array, start, point)
+        || !Numbers.isDigits(array, end - places, end)) {
+      return null;
+    }
+    long fraction = places == 0 ? 0 : Numbers.parse(array, point + 1, places);
+    return divide(
+        negative,
+        Numbers.parse(array, start, point - start),
+        fraction,
+        Decimals.POWERS_OF_TEN[places]);
+  }
+
+  /** Rounds {@code whole + numerator / denominator}, by long division of the proper fraction. */
+  private static LongDouble divide(boolean negative, long whole, long numerator, long denominator) {
+    int maxStep = Long.numberOfLeadingZeros(denominator) - 1;
+    long mantissa = whole;
+    long remainder = numerator;
+    int exponent = 0;
+    while (remainder != 0 && (mantissa & HIGHEST_BIT) == 0) {
+      int step = Math.min(maxStep, Long.numberOfLeadingZeros(mantissa));
+      remainder <<= step;
+      mantissa = mantissa << step | remainder / denominator;
+      remainder %= denominator;
+      exponent -= step;
+    }
+    // Rounding depends only on how the rest compares with one half.
+    long rest = remainder == 0 ? 0 : HIGHEST_BIT + Long.signum(2 * remainder - denominator);
+    return normalize(negative, mantissa, rest, exponent);
   }
 
   private static @Nullable BigDecimal parseDecimal(String text) {
@@ -85,21 +151,78 @@ public final class LongDouble {
   }
 
   /** Returns the rounded sum, or null if it overflows. */
-  public static @Nullable BigDecimal add(BigDecimal one, BigDecimal other) {
-    return round(one.add(other));
+  public static @Nullable LongDouble add(LongDouble one, LongDouble other) {
+    if (one.mantissa == 0 || other.mantissa == 0) {
+      return one.mantissa == 0 ? other : one;
+    }
+    boolean isLarger =
+        one.exponent == other.exponent
+            ? Long.compareUnsigned(one.mantissa, other.mantissa) > 0
+            : one.exponent > other.exponent;
+    LongDouble sum = isLarger ? one.plusSmaller(other) : other.plusSmaller(one);
+    return sum.exponent + MANTISSA_BITS > MAX_EXPONENT ? null : sum;
+  }
+
+  private LongDouble plusSmaller(LongDouble other) {
+    int shift = exponent - other.exponent;
+    long high = shift < MANTISSA_BITS ? other.mantissa >>> shift : 0;
+    long low = Decimals.shiftedOut(other.mantissa, shift);
+    if (negative != other.negative) {
+      long borrow = low == 0 ? 0 : 1;
+      return normalize(negative, mantissa - high - borrow, -low, exponent);
+    }
+    long sum = mantissa + high;
+    boolean carries = Long.compareUnsigned(sum, mantissa) < 0;
+    return carries
+        ? normalize(negative, HIGHEST_BIT | sum >>> 1, sum << 63 | low >>> 1, exponent + 1)
+        : normalize(negative, sum, low, exponent);
+  }
+
+  /** Rounds {@code (high + low / 2^64) * 2^exponent}. Both parts are unsigned. */
+  private static LongDouble normalize(boolean negative, long high, long low, int exponent) {
+    if (high == 0) {
+      return low == 0
+          ? new LongDouble(negative, 0, -MANTISSA_BITS)
+          : normalize(negative, low, 0, exponent - MANTISSA_BITS);
+    }
+    int shift = Long.numberOfLeadingZeros(high);
+    long aligned = shift == 0 ? high : high << shift | low >>> (MANTISSA_BITS - shift);
+    long rounded = Decimals.roundToEven(aligned, low << shift);
+    boolean carries = rounded == 0;
+    return carries
+        ? new LongDouble(negative, HIGHEST_BIT, exponent - shift + 1)
+        : new LongDouble(negative, rounded, exponent - shift);
   }
 
   /** Formats a number like {@code %.17Lf}, with trailing zeros removed. */
-  public static byte[] text(BigDecimal number) {
-    BigDecimal rounded = number.setScale(PRINTED_DECIMALS, RoundingMode.HALF_EVEN);
-    String text = rounded.signum() == 0 ? "0" : rounded.stripTrailingZeros().toPlainString();
-    return text.getBytes(StandardCharsets.US_ASCII);
+  public static byte[] text(LongDouble number) {
+    return Decimals.format(number, PRINTED_DECIMALS, true);
+  }
+
+  /**
+   * Rounds a result of {@link #parsePlain} to a double. Returns NaN for a tie, because only the
+   * original text shows which neighbor is nearer.
+   */
+  double toDouble() {
+    long rest = Decimals.shiftedOut(mantissa, EXTRA_BITS);
+    if (rest == HIGHEST_BIT) {
+      return Double.NaN;
+    }
+    double magnitude =
+        Math.scalb(
+            (double) Decimals.roundToEven(mantissa >>> EXTRA_BITS, rest), exponent + EXTRA_BITS);
+    return negative ? -magnitude : magnitude;
+  }
+
+  BigDecimal exact() {
+    BigDecimal magnitude = power(new BigDecimal(Long.toUnsignedString(mantissa)), exponent);
+    return negative ? magnitude.negate() : magnitude;
   }
 
   /** Rounds to the nearest number with a 64-bit mantissa. Returns null on overflow. */
-  private static @Nullable BigDecimal round(BigDecimal exact) {
+  static @Nullable LongDouble round(BigDecimal exact) {
     if (exact.signum() == 0) {
-      return BigDecimal.ZERO;
+      return ZERO;
     }
     BigInteger numerator = exact.unscaledValue().abs();
     BigInteger denominator = BigInteger.ONE;
@@ -110,15 +233,14 @@ public final class LongDouble {
     }
     int exponent = numerator.bitLength() - denominator.bitLength() - MANTISSA_BITS;
     BigInteger mantissa = quotient(numerator, denominator, exponent);
-    if (mantissa.bitLength() > MANTISSA_BITS) {
+    while (mantissa.bitLength() > MANTISSA_BITS) {
       exponent++;
       mantissa = quotient(numerator, denominator, exponent);
     }
     if (mantissa.bitLength() + exponent > MAX_EXPONENT) {
       return null;
     }
-    BigDecimal value = power(new BigDecimal(mantissa), exponent);
-    return exact.signum() < 0 ? value.negate() : value;
+    return new LongDouble(exact.signum() < 0, mantissa.longValue(), exponent);
   }
 
   /**

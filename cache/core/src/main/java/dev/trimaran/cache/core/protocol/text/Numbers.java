@@ -18,7 +18,7 @@ public final class Numbers {
   public static final int MAX_DIGITS = 20;
 
   /** The length up to which any sequence of digits fits in a {@code long}. */
-  private static final int SAFE_DIGITS = 18;
+  static final int SAFE_DIGITS = 18;
 
   private static final int SIGNIFICANT_DIGITS = 17;
   private static final byte[] MIN_VALUE_TEXT =
@@ -60,7 +60,7 @@ public final class Numbers {
     return negative || value != Long.MIN_VALUE;
   }
 
-  private static boolean isDigits(byte[] array, int from, int end) {
+  static boolean isDigits(byte[] array, int from, int end) {
     for (int at = from; at < end; at++) {
       if (array[at] < '0' || array[at] > '9') {
         return false;
@@ -89,11 +89,10 @@ public final class Numbers {
     if (value == Long.MIN_VALUE) {
       return MAX_DIGITS;
     }
-    long magnitude = Math.abs(value);
-    int digits = 1;
-    for (long power = 10; digits < MAX_DIGITS - 1 && magnitude >= power; power *= 10) {
-      digits++;
-    }
+    long magnitude = Math.max(1, Math.abs(value));
+    // 1233 / 4096 approximates log10(2). The estimate is either right or one too low.
+    int estimate = (Long.SIZE - Long.numberOfLeadingZeros(magnitude)) * 1233 >>> 12;
+    int digits = magnitude < Decimals.POWERS_OF_TEN[estimate] ? estimate : estimate + 1;
     return value < 0 ? digits + 1 : digits;
   }
 
@@ -149,13 +148,38 @@ public final class Numbers {
 
   /** Formats a double like {@code %.17g}, including {@code inf} and {@code nan}. */
   public static byte[] format(double value) {
-    return format(value, SIGNIFICANT_DIGITS).getBytes(StandardCharsets.US_ASCII);
+    return text(value, SIGNIFICANT_DIGITS);
   }
 
   /**
    * Formats a double like C's {@code %g} with the given number of significant digits, from 1 to 17.
    */
   public static String format(double value, int significant) {
+    return new String(text(value, significant), StandardCharsets.US_ASCII);
+  }
+
+  private static byte[] text(double value, int significant) {
+    double magnitude = Math.abs(value);
+    if (magnitude >= 1e-4 && magnitude < (double) Decimals.POWERS_OF_TEN[significant - 1]) {
+      return Decimals.format(
+          LongDouble.of(value), significant - 1 - decimalExponent(magnitude), true);
+    }
+    return formatAnyMagnitude(value, significant).getBytes(StandardCharsets.US_ASCII);
+  }
+
+  /** Returns the exponent in the scientific notation of a number from 10^-4 to 10^18. */
+  private static int decimalExponent(double magnitude) {
+    if (magnitude >= 1) {
+      return digits((long) magnitude) - 1;
+    }
+    // Each constant is the smallest double above its power of ten, so the comparisons are exact.
+    if (magnitude >= 1e-2) {
+      return magnitude >= 1e-1 ? -1 : -2;
+    }
+    return magnitude >= 1e-3 ? -3 : -4;
+  }
+
+  static String formatAnyMagnitude(double value, int significant) {
     if (Double.isNaN(value)) {
       return "nan";
     }

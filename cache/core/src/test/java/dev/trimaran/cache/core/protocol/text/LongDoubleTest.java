@@ -2,7 +2,6 @@ package dev.trimaran.cache.core.protocol.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
@@ -29,7 +28,7 @@ class LongDoubleTest {
     "0x10, 1, 17"
   })
   void adds(String one, String other, String sum) {
-    BigDecimal added = LongDouble.add(parsed(one), parsed(other));
+    LongDouble added = LongDouble.add(parsed(one), parsed(other));
     assertThat(new String(LongDouble.text(Objects.requireNonNull(added)), StandardCharsets.UTF_8))
         .isEqualTo(sum);
   }
@@ -54,11 +53,11 @@ class LongDoubleTest {
 
   @Test
   void longTextsAreNumbersToo() {
-    assertThat(parsed("0".repeat(300) + "12")).isEqualByComparingTo("12");
-    assertThat(parsed("-0x" + "0".repeat(300) + "a.8p1")).isEqualByComparingTo("-21");
+    assertThat(parsed("0".repeat(300) + "12").exact()).isEqualByComparingTo("12");
+    assertThat(parsed("-0x" + "0".repeat(300) + "a.8p1").exact()).isEqualByComparingTo("-21");
   }
 
-  private static BigDecimal parsed(String text) {
+  private static LongDouble parsed(String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     return Objects.requireNonNull(LongDouble.parse(bytes, 0, bytes.length));
   }
