@@ -16,7 +16,7 @@ final class HyperLogLogs {
   private final ValueLimits limits;
   private final Sketch sketch = new Sketch();
   private final StringValue value = new StringValue();
-  private final byte[] registers = new byte[Registers.COUNT];
+  private final byte[] union = new byte[Sketch.DENSE_BYTES];
 
   HyperLogLogs(ValueLimits limits) {
     this.limits = limits;
@@ -47,13 +47,8 @@ final class HyperLogLogs {
 
   void count(Call call) {
     if (call.count() > 2) {
-      Arrays.fill(registers, (byte) 0);
-      for (int i = 1; i < call.count(); i++) {
-        if (open(call, i, Access.READ) != Keyspace.ABSENT) {
-          sketch.mergeInto(registers);
-        }
-      }
-      call.reply().integer(estimate(registers));
+      computeUnion(call);
+      call.reply().integer(Estimate.ofDense(union, Sketch.HEADER_BYTES));
       return;
     }
     long handle = open(call, 1, Access.READ);
@@ -81,23 +76,23 @@ final class HyperLogLogs {
     call.reply().integer(sketch.cardinality());
   }
 
-  private static long estimate(byte[] registers) {
-    int[] histogram = new int[Estimate.REGISTER_VALUES];
-    for (byte register : registers) {
-      histogram[register]++;
-    }
-    return Estimate.of(histogram);
-  }
-
-  void merge(Call call) {
-    Arrays.fill(registers, (byte) 0);
+  /** Merges all keys of a request into {@link #union}. Returns whether any of them is dense. */
+  private boolean computeUnion(Call call) {
+    Arrays.fill(union, (byte) 0);
+    boolean isEmpty = true;
     boolean dense = false;
     for (int i = 1; i < call.count(); i++) {
       if (open(call, i, Access.READ) != Keyspace.ABSENT) {
         dense |= sketch.isDense();
-        sketch.mergeInto(registers);
+        sketch.mergeInto(union, isEmpty);
+        isEmpty = false;
       }
     }
+    return dense;
+  }
+
+  void merge(Call call) {
+    boolean dense = computeUnion(call);
     long handle = open(call, 1, Access.WRITE);
     if (handle == Keyspace.ABSENT) {
       sketch.clear();
@@ -105,11 +100,7 @@ final class HyperLogLogs {
     if (dense && !sketch.isDense()) {
       sketch.makeDense();
     }
-    for (int i = 0; i < Registers.COUNT; i++) {
-      if (registers[i] > 0) {
-        sketch.raise(i, registers[i], limits.sparseHyperLogLogBytes());
-      }
-    }
+    sketch.raiseAll(union, limits.sparseHyperLogLogBytes());
     store(call, handle);
     call.reply().ok();
   }

@@ -1,7 +1,11 @@
 package dev.trimaran.cache.core.commands.hyperloglog;
 
+import dev.trimaran.cache.core.model.LittleEndian;
+
 /**
  * Accesses the packed 6-bit registers of a dense HyperLogLog, stored least significant bit first.
+ * Operations on all registers process a <i>group</i> of eight registers, which is six bytes, in one
+ * {@code long}.
  */
 final class Registers {
 
@@ -11,6 +15,11 @@ final class Registers {
   static final int BITS = 6;
   static final int BYTES = COUNT * BITS / Byte.SIZE;
   private static final int MASK = (1 << BITS) - 1;
+
+  static final int GROUP_BYTES = 6;
+
+  /** The highest bit of each register in a group. */
+  static final long HIGH_BITS = 0x8208_2082_0820L;
 
   private Registers() {}
 
@@ -44,5 +53,42 @@ final class Registers {
       int rest = Byte.SIZE - shift;
       array[at + 1] = (byte) (array[at + 1] & ~(MASK >>> rest) | value >>> rest);
     }
+  }
+
+  /**
+   * Reads a group. The read starts two bytes early, at worst in the header, so that it ends within
+   * the value.
+   */
+  static long group(byte[] array, int at) {
+    return LittleEndian.getLong(array, at - 2) >>> 16;
+  }
+
+  /**
+   * Raises each register of {@code target} to the value in {@code source}, if that value is higher.
+   */
+  static void merge(byte[] source, int sourceOffset, byte[] target, int targetOffset) {
+    // Four groups fill three longs. In ascending order, a read would overlap the previous write
+    // and have to wait for it.
+    for (int at = BYTES - 3 * Long.BYTES; at >= 0; at -= 3 * Long.BYTES) {
+      int from = sourceOffset + at;
+      int to = targetOffset + at;
+      long first = maxOfEach(group(source, from), group(target, to));
+      long second = maxOfEach(group(source, from + 6), group(target, to + 6));
+      long third = maxOfEach(group(source, from + 12), group(target, to + 12));
+      long fourth = maxOfEach(group(source, from + 18), group(target, to + 18));
+      LittleEndian.putLong(target, to, first | second << 48);
+      LittleEndian.putLong(target, to + 8, second >>> 16 | third << 32);
+      LittleEndian.putLong(target, to + 16, third >>> 32 | fourth << 16);
+    }
+  }
+
+  private static long maxOfEach(long one, long other) {
+    // The average of one and the complement of other is (63 + one - other) / 2 in each register.
+    // Its highest bit is therefore set where one is greater.
+    long different = one ^ other;
+    long average = (one & ~other) + (~different >>> 1 & ~HIGH_BITS);
+    long greater = average & HIGH_BITS;
+    long mask = (greater << 1) - (greater >>> (BITS - 1));
+    return other ^ (different & mask);
   }
 }

@@ -120,13 +120,10 @@ final class Sketch {
 
   /** Estimates the cardinality from the registers. */
   long estimate() {
-    int[] histogram = new int[Estimate.REGISTER_VALUES];
     if (isDense()) {
-      for (int i = 0; i < Registers.COUNT; i++) {
-        histogram[Registers.get(array, offset + HEADER_BYTES, i)]++;
-      }
-      return Estimate.of(histogram);
+      return Estimate.ofDense(array, offset + HEADER_BYTES);
     }
+    int[] histogram = new int[Estimate.REGISTER_VALUES];
     int registers = 0;
     for (int at = HEADER_BYTES; at < length; at += Runs.bytes(array[at])) {
       int run = Runs.length(array, at, length);
@@ -140,16 +137,21 @@ final class Sketch {
   }
 
   /**
-   * Merges this sketch into an array with one byte per register, keeping the maximum of each
-   * register.
+   * Merges this sketch into the bytes of a dense HyperLogLog, keeping the maximum of each register.
+   *
+   * @param isEmpty whether all registers of {@code maxima} are known to be zero
    */
-  void mergeInto(byte[] maxima) {
-    if (isDense()) {
-      for (int i = 0; i < Registers.COUNT; i++) {
-        maxima[i] = (byte) Math.max(maxima[i], Registers.get(array, offset + HEADER_BYTES, i));
-      }
-      return;
+  void mergeInto(byte[] maxima, boolean isEmpty) {
+    if (!isDense()) {
+      mergeRunsInto(maxima);
+    } else if (isEmpty) {
+      System.arraycopy(array, offset + HEADER_BYTES, maxima, HEADER_BYTES, Registers.BYTES);
+    } else {
+      Registers.merge(array, offset + HEADER_BYTES, maxima, HEADER_BYTES);
     }
+  }
+
+  private void mergeRunsInto(byte[] maxima) {
     int register = 0;
     for (int at = HEADER_BYTES; at < length; at += Runs.bytes(array[at])) {
       int end = register + Runs.length(array, at, length);
@@ -158,7 +160,9 @@ final class Sketch {
       }
       int value = Runs.value(array[at]);
       for (; value > 0 && register < end; register++) {
-        maxima[register] = (byte) Math.max(maxima[register], value);
+        if (Registers.get(maxima, HEADER_BYTES, register) < value) {
+          Registers.set(maxima, HEADER_BYTES, register, value);
+        }
       }
       register = end;
     }
@@ -209,6 +213,25 @@ final class Sketch {
     return raiseSparse(register, value, sparseBytes);
   }
 
+  /** Raises all registers to {@code maxima}, into which this sketch must have been merged. */
+  void raiseAll(byte[] maxima, long sparseBytes) {
+    for (int at = 0; at < Registers.BYTES && !isDense(); at += Registers.GROUP_BYTES) {
+      int register = at * Byte.SIZE / Registers.BITS;
+      for (long rest = Registers.group(maxima, HEADER_BYTES + at);
+          rest != 0;
+          rest >>>= Registers.BITS) {
+        int value = Registers.get(maxima, HEADER_BYTES, register);
+        if (value > 0) {
+          raise(register, value, sparseBytes);
+        }
+        register++;
+      }
+    }
+    if (isDense()) {
+      System.arraycopy(maxima, HEADER_BYTES, array, offset + HEADER_BYTES, Registers.BYTES);
+    }
+  }
+
   private boolean raiseDense(int register, int value) {
     if (Registers.get(array, offset + HEADER_BYTES, register) >= value) {
       return false;
@@ -220,21 +243,7 @@ final class Sketch {
   /** Converts this sketch to the dense encoding. */
   void makeDense() {
     byte[] dense = new byte[DENSE_BYTES];
-    int register = 0;
-    for (int at = HEADER_BYTES; at < length; at += Runs.bytes(array[at])) {
-      int end = register + Runs.length(array, at, length);
-      if (end > Registers.COUNT) {
-        throw CORRUPTED;
-      }
-      int value = Runs.value(array[at]);
-      for (; value > 0 && register < end; register++) {
-        Registers.set(dense, HEADER_BYTES, register, value);
-      }
-      register = end;
-    }
-    if (register != Registers.COUNT) {
-      throw CORRUPTED;
-    }
+    mergeRunsInto(dense);
     System.arraycopy(array, 0, dense, 0, HEADER_BYTES);
     dense[ENCODING_OFFSET] = 0;
     buffer = dense;
