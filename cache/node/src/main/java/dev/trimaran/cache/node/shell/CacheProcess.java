@@ -78,7 +78,7 @@ final class CacheProcess implements HostProcess {
 
   @Override
   public long residentBytes() {
-    return ProcessInfo.residentBytes();
+    return process.residentBytes();
   }
 
   @Override

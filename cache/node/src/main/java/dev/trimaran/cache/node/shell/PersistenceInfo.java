@@ -1,10 +1,10 @@
 package dev.trimaran.cache.node.shell;
 
+import dev.trimaran.cache.core.protocol.text.Decimals;
 import dev.trimaran.cache.core.store.keyspace.Databases;
 import dev.trimaran.cache.node.persistence.Persistence;
 import dev.trimaran.cache.node.persistence.Progress;
 import dev.trimaran.cache.node.persistence.SnapshotStats;
-import java.util.Locale;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -80,12 +80,9 @@ final class PersistenceInfo {
       case "current_save_keys_processed" -> text(progress.keys());
       case "current_save_keys_total" -> text(progress.total());
       default ->
-          String.format(
-              Locale.ROOT,
-              "%.2f",
-              progress.total() == 0
-                  ? 0
-                  : Math.min(100, 100.0 * progress.keys() / progress.total()));
+          Decimals.statistic(
+              progress.total() == 0 ? 0 : Math.min(100, 100.0 * progress.keys() / progress.total()),
+              2);
     };
   }
 

@@ -3,6 +3,7 @@ package dev.trimaran.cache.node.shell;
 import com.sun.management.OperatingSystemMXBean;
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.cache.core.commands.settings.MemorySize;
+import dev.trimaran.cache.core.protocol.text.Decimals;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
@@ -10,9 +11,12 @@ import java.lang.management.MemoryUsage;
 import java.lang.management.ThreadMXBean;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,8 +36,57 @@ final class ProcessInfo {
   private static final double TICKS_PER_SECOND = 100;
 
   /** The system time and the two times of the child processes follow this field. */
-  static final int USER_TIME_FIELD = 11;
+  private static final int USER_TIME_FIELD = 11;
 
+  /** One clock tick, which is the resolution of the process's CPU times. */
+  private static final long TICK_NANOS = (long) (1e9 / TICKS_PER_SECOND);
+
+  /** Redis also samples the memory of its process ten times per second. */
+  private static final long MEMORY_AGE_NANOS = 100_000_000;
+
+  private static final String OS =
+      String.join(
+          " ",
+          System.getProperty("os.name"),
+          System.getProperty("os.version"),
+          System.getProperty("os.arch"));
+
+  /**
+   * A value that is read on demand and then reused, because reading one of the kernel's files takes
+   * longer than the rest of {@code INFO}.
+   */
+  private static final class Sample<T> {
+    private final long maxAgeNanos;
+    private final Supplier<T> source;
+    private @Nullable T value;
+    private long readAtNanos;
+
+    Sample(long maxAgeNanos, Supplier<T> source) {
+      this.maxAgeNanos = maxAgeNanos;
+      this.source = source;
+    }
+
+    T get() {
+      long now = System.nanoTime();
+      if (value == null || now - readAtNanos >= maxAgeNanos) {
+        value = source.get();
+        readAtNanos = now;
+      }
+      return value;
+    }
+  }
+
+  private final Sample<Optional<String>> executable =
+      new Sample<>(Long.MAX_VALUE, () -> ProcessHandle.current().info().command());
+  private final Sample<List<String>> processCpu = new Sample<>(TICK_NANOS, () -> cpuSeconds(STAT));
+  private final Sample<List<String>> threadCpu = new Sample<>(TICK_NANOS, this::threadCpuSeconds);
+  private final Sample<MemoryUsage> heapUsage =
+      new Sample<>(
+          MEMORY_AGE_NANOS, () -> ManagementFactory.getMemoryMXBean().getHeapMemoryUsage());
+  private final Sample<Long> residentBytes =
+      new Sample<>(MEMORY_AGE_NANOS, ProcessInfo::readResidentBytes);
+  private final Sample<Long> systemBytes =
+      new Sample<>(MEMORY_AGE_NANOS, () -> system().getTotalMemorySize());
   private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
   private final LongSupplier nowMs;
   private final long startedMs;
@@ -61,23 +114,24 @@ final class ProcessInfo {
       case "process_id" -> Long.toString(ProcessHandle.current().pid());
       case "run_id" -> runId;
       case "master_replid" -> replicationId;
-      case "executable" -> ProcessHandle.current().info().command().orElse(null);
-      case "os" ->
-          "%s %s %s"
-              .formatted(
-                  System.getProperty("os.name"),
-                  System.getProperty("os.version"),
-                  System.getProperty("os.arch"));
+      case "executable" -> executable.get().orElse(null);
+      case "os" -> OS;
       case "uptime_in_seconds" -> Long.toString(upMs() / 1000);
       case "uptime_in_days" -> Long.toString(upMs() / 86_400_000);
-      case "used_cpu_user" -> cpuSeconds(STAT, USER_TIME_FIELD);
-      case "used_cpu_sys" -> cpuSeconds(STAT, USER_TIME_FIELD + 1);
-      case "used_cpu_user_children" -> cpuSeconds(STAT, USER_TIME_FIELD + 2);
-      case "used_cpu_sys_children" -> cpuSeconds(STAT, USER_TIME_FIELD + 3);
-      case "used_cpu_user_main_thread" -> seconds(threads.getCurrentThreadUserTime());
-      case "used_cpu_sys_main_thread" ->
-          seconds(threads.getCurrentThreadCpuTime() - threads.getCurrentThreadUserTime());
-      default -> memory(field);
+      case "used_cpu_user" -> processCpu.get().get(0);
+      case "used_cpu_sys" -> processCpu.get().get(1);
+      case "used_cpu_user_children" -> processCpu.get().get(2);
+      case "used_cpu_sys_children" -> processCpu.get().get(3);
+      case "used_cpu_user_main_thread" -> threadCpu.get().get(0);
+      case "used_cpu_sys_main_thread" -> threadCpu.get().get(1);
+      case "total_system_memory" -> Long.toString(systemBytes.get());
+      case "total_system_memory_human" -> MemorySize.human(systemBytes.get());
+      case "allocator_allocated",
+          "allocator_active",
+          "allocator_frag_bytes",
+          "allocator_frag_ratio" ->
+          heap(field);
+      default -> null;
     };
   }
 
@@ -85,22 +139,14 @@ final class ProcessInfo {
     return Math.max(0, nowMs.getAsLong() - startedMs);
   }
 
-  private static @Nullable String memory(String field) {
-    MemoryUsage heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage();
+  private String heap(String field) {
+    MemoryUsage heap = heapUsage.get();
     return switch (field) {
       case "allocator_allocated" -> Long.toString(heap.getUsed());
       case "allocator_active" -> Long.toString(heap.getCommitted());
       case "allocator_frag_bytes" -> Long.toString(heap.getCommitted() - heap.getUsed());
-      case "allocator_frag_ratio" ->
-          String.format(Locale.ROOT, "%.2f", (double) heap.getCommitted() / heap.getUsed());
-      case "total_system_memory" -> Long.toString(systemBytes());
-      case "total_system_memory_human" -> MemorySize.human(systemBytes());
-      default -> null;
+      default -> Decimals.statistic((double) heap.getCommitted() / heap.getUsed(), 2);
     };
-  }
-
-  private static long systemBytes() {
-    return system().getTotalMemorySize();
   }
 
   private static OperatingSystemMXBean system() {
@@ -108,7 +154,11 @@ final class ProcessInfo {
   }
 
   /** Returns the resident set size in bytes, or the heap size if that is unavailable. */
-  static long residentBytes() {
+  long residentBytes() {
+    return residentBytes.get();
+  }
+
+  private static long readResidentBytes() {
     for (String line : lines(STATUS)) {
       if (line.startsWith("VmRSS:")) {
         return Long.parseLong(line.replaceAll("\\D", "")) * 1024;
@@ -118,25 +168,35 @@ final class ProcessInfo {
   }
 
   /**
-   * Returns a CPU time from {@code /proc/self/stat}, in seconds. The file's fields are separated by
-   * spaces, but the field with the program name may itself contain spaces. {@code fieldIndex}
-   * therefore counts only the fields after the program name.
+   * Returns the user and system times of the process and then of its children, from {@code
+   * /proc/self/stat}, in seconds. The file's fields are separated by spaces, but the field with the
+   * program name may itself contain spaces. {@link #USER_TIME_FIELD} therefore counts only the
+   * fields after the program name.
    *
    * <p>Without that file, only the sum of user and system time is known. It is reported as user
    * time.
    */
-  static String cpuSeconds(Path stat, int fieldIndex) {
+  static List<String> cpuSeconds(Path stat) {
     List<String> lines = lines(stat);
     if (lines.isEmpty()) {
-      return seconds(fieldIndex == USER_TIME_FIELD ? Math.max(0, system().getProcessCpuTime()) : 0);
+      return List.of(
+          seconds(Math.max(0, system().getProcessCpuTime())), seconds(0), seconds(0), seconds(0));
     }
     String text = lines.getLast();
     String[] words = text.substring(text.lastIndexOf(')') + 2).split(" ");
-    return String.format(Locale.ROOT, "%.6f", Long.parseLong(words[fieldIndex]) / TICKS_PER_SECOND);
+    return Arrays.stream(words, USER_TIME_FIELD, USER_TIME_FIELD + 4)
+        .map(ticks -> seconds(Long.parseLong(ticks) * TICK_NANOS))
+        .toList();
+  }
+
+  /** Returns the user and system times of the calling thread. */
+  private List<String> threadCpuSeconds() {
+    long userNanos = threads.getCurrentThreadUserTime();
+    return List.of(seconds(userNanos), seconds(threads.getCurrentThreadCpuTime() - userNanos));
   }
 
   private static String seconds(long nanos) {
-    return String.format(Locale.ROOT, "%.6f", nanos / 1e9);
+    return Decimals.statistic(nanos / 1e9, 6);
   }
 
   private static List<String> lines(Path file) {

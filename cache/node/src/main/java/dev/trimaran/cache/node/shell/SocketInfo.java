@@ -1,9 +1,9 @@
 package dev.trimaran.cache.node.shell;
 
+import dev.trimaran.cache.core.protocol.text.Decimals;
 import dev.trimaran.cache.node.listener.CacheListener;
 import dev.trimaran.cache.node.listener.Connection;
 import dev.trimaran.cache.node.listener.Traffic;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Supplies the {@code INFO} fields that describe client connections and network traffic. */
@@ -102,7 +102,7 @@ final class SocketInfo {
   }
 
   private String rate(long bytes) {
-    return String.format(Locale.ROOT, "%.2f", bytes / 1024.0 / seconds);
+    return Decimals.statistic(bytes / 1024.0 / seconds, 2);
   }
 
   private static String largest(long[] recent) {

@@ -10,8 +10,7 @@ final class ProcessInfoTest {
   @Test
   void withoutProcAllCpuTimeIsUserTime(@TempDir Path directory) {
     Path missing = directory.resolve("stat");
-    int user = ProcessInfo.USER_TIME_FIELD;
-    assertThat(Double.parseDouble(ProcessInfo.cpuSeconds(missing, user))).isPositive();
-    assertThat(ProcessInfo.cpuSeconds(missing, user + 1)).isEqualTo("0.000000");
+    assertThat(Double.parseDouble(ProcessInfo.cpuSeconds(missing).get(0))).isPositive();
+    assertThat(ProcessInfo.cpuSeconds(missing).get(1)).isEqualTo("0.000000");
   }
 }

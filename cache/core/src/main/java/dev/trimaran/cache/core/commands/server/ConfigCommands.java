@@ -72,10 +72,14 @@ final class ConfigCommands {
     Map<String, String> found = new TreeMap<>();
     for (int i = 2; i < call.count(); i++) {
       String wanted = call.arguments().text(i).toLowerCase(Locale.ROOT);
+      if (server.settings().contains(wanted)) {
+        found.put(wanted, server.settings().text(wanted));
+        continue;
+      }
       View pattern = new View().of(wanted.getBytes(StandardCharsets.UTF_8));
       for (String name : server.settings().names()) {
         View text = new View().of(name.getBytes(StandardCharsets.UTF_8));
-        if (name.equals(wanted) || Pattern.matches(pattern, text)) {
+        if (Pattern.matches(pattern, text)) {
           found.put(name, server.settings().text(name));
         }
       }

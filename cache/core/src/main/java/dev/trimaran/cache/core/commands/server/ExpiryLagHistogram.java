@@ -38,7 +38,7 @@ final class ExpiryLagHistogram {
   long percentile(double percent) {
     long wanted = Math.max(1, (long) Math.ceil(count * percent / 100));
     long seen = 0;
-    for (int i = 0; i < buckets.length; i++) {
+    for (int i = 0; i <= bucketOf(maxLag); i++) {
       seen += buckets[i];
       if (seen >= wanted) {
         return Math.min(upperBound(i), maxLag);

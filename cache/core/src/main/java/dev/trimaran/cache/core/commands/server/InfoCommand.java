@@ -5,7 +5,7 @@ import static dev.trimaran.cache.core.commands.spec.Flag.STALE;
 
 import dev.trimaran.cache.core.commands.spec.Call;
 import dev.trimaran.cache.core.commands.spec.CommandTable;
-import java.util.LinkedHashSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -66,8 +66,11 @@ final class InfoCommand {
             }));
   }
 
-  private static Set<String> selected(Call call) {
-    Set<String> selected = new LinkedHashSet<>();
+  private static List<String> selected(Call call) {
+    if (call.count() == 1) {
+      return DEFAULT_SECTIONS;
+    }
+    Set<String> selected = new HashSet<>();
     for (int i = 1; i < call.count(); i++) {
       String name = call.arguments().text(i).toLowerCase(Locale.ROOT);
       switch (name) {
@@ -76,11 +79,6 @@ final class InfoCommand {
         default -> selected.add(name);
       }
     }
-    if (call.count() == 1) {
-      selected.addAll(DEFAULT_SECTIONS);
-    }
-    Set<String> ordered = new LinkedHashSet<>(ALL_SECTIONS);
-    ordered.retainAll(selected);
-    return ordered;
+    return ALL_SECTIONS.stream().filter(selected::contains).toList();
   }
 }

@@ -3,8 +3,8 @@ package dev.trimaran.cache.core.commands.server;
 import dev.trimaran.cache.core.commands.settings.Percentiles;
 import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.commands.spec.CommandStats;
+import dev.trimaran.cache.core.protocol.text.Decimals;
 import dev.trimaran.cache.core.store.keyspace.Databases;
-import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
@@ -114,14 +114,16 @@ final class InfoCounts {
     double average = stats.calls() == 0 ? 0 : (double) stats.micros() / stats.calls();
     text.line(
         "cmdstat_" + spec.name(),
-        String.format(
-            Locale.ROOT,
-            "calls=%d,usec=%d,usec_per_call=%.2f,rejected_calls=%d,failed_calls=%d",
-            stats.calls(),
-            stats.micros(),
-            average,
-            stats.rejected(),
-            stats.failed()));
+        "calls="
+            + stats.calls()
+            + ",usec="
+            + stats.micros()
+            + ",usec_per_call="
+            + Decimals.statistic(average, 2)
+            + ",rejected_calls="
+            + stats.rejected()
+            + ",failed_calls="
+            + stats.failed());
   }
 
   private static void percentiles(InfoText text, CommandSpec spec, String[] percents) {
@@ -130,7 +132,7 @@ final class InfoCounts {
       StringJoiner values = new StringJoiner(",");
       for (String percent : percents) {
         double value = stats.percentile(Double.parseDouble(percent));
-        values.add(String.format(Locale.ROOT, "p%s=%.3f", percent, value));
+        values.add("p" + percent + "=" + Decimals.statistic(value, 3));
       }
       text.line("latency_percentiles_usec_" + spec.name(), values.toString());
     }

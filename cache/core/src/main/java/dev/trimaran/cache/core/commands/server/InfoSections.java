@@ -3,7 +3,7 @@ package dev.trimaran.cache.core.commands.server;
 import dev.trimaran.cache.core.commands.spec.Call;
 import dev.trimaran.cache.core.model.RedisVersion;
 import dev.trimaran.cache.core.protocol.session.Session;
-import java.util.Locale;
+import dev.trimaran.cache.core.protocol.text.Decimals;
 
 /** The sections of {@code INFO} for the server as a whole. */
 final class InfoSections {
@@ -57,10 +57,10 @@ final class InfoSections {
         .fromHost("multiplexing_api", "process_id")
         .line("process_supervised", "no")
         .fromHost("run_id")
-        .line("tcp_port", server.settings().text("port"))
+        .fromHostOr("tcp_port", server.settings().text("port"))
         .line("server_time_usec", call.now() * 1000)
-        .line("uptime_in_seconds", upSeconds)
-        .line("uptime_in_days", upSeconds / 86_400)
+        .fromHostOr("uptime_in_seconds", Long.toString(upSeconds))
+        .fromHostOr("uptime_in_days", Long.toString(upSeconds / 86_400))
         .line("lru_clock", call.now() / 1000 & 0xFFFFFF)
         .fromHost("executable")
         .line("config_file", "")
@@ -132,7 +132,7 @@ final class InfoSections {
   }
 
   private static String percent(long part, long total) {
-    return String.format(Locale.ROOT, "%.2f%%", total == 0 ? 0 : 100.0 * part / total);
+    return Decimals.statistic(total == 0 ? 0 : 100.0 * part / total, 2) + "%";
   }
 
   private long clientBytes() {

@@ -1,12 +1,9 @@
 package dev.trimaran.cache.core.commands.server;
 
 import dev.trimaran.cache.core.commands.settings.MemorySize;
-import java.util.Locale;
+import dev.trimaran.cache.core.protocol.text.Decimals;
 
-/**
- * Builds the text of an {@code INFO} reply. A value supplied by the host process overrides the
- * engine's value for the same field.
- */
+/** Builds the text of an {@code INFO} reply. */
 final class InfoText {
 
   private final StringBuilder text = new StringBuilder();
@@ -25,13 +22,13 @@ final class InfoText {
   }
 
   InfoText line(String field, String value) {
-    String fromHost = process.info(field);
-    text.append(field).append(':').append(fromHost == null ? value : fromHost).append("\r\n");
+    text.append(field).append(':').append(value).append("\r\n");
     return this;
   }
 
   InfoText line(String field, long value) {
-    return line(field, Long.toString(value));
+    text.append(field).append(':').append(value).append("\r\n");
+    return this;
   }
 
   /** Writes each of the given fields for which the host process has a value. */
@@ -39,10 +36,16 @@ final class InfoText {
     for (String field : fields) {
       String value = process.info(field);
       if (value != null) {
-        text.append(field).append(':').append(value).append("\r\n");
+        line(field, value);
       }
     }
     return this;
+  }
+
+  /** Writes the host process's value of a field, or {@code fallback} if the host has none. */
+  InfoText fromHostOr(String field, String fallback) {
+    String value = process.info(field);
+    return line(field, value == null ? fallback : value);
   }
 
   InfoText size(String field, long bytes) {
@@ -50,7 +53,7 @@ final class InfoText {
   }
 
   InfoText ratio(String field, double value) {
-    return line(field, String.format(Locale.ROOT, "%.2f", value));
+    return line(field, Decimals.statistic(value, 2));
   }
 
   InfoText zeros(String... fields) {

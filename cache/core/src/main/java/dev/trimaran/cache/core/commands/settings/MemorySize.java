@@ -1,5 +1,6 @@
 package dev.trimaran.cache.core.commands.settings;
 
+import dev.trimaran.cache.core.protocol.text.Decimals;
 import java.util.Locale;
 import java.util.Map;
 
@@ -55,6 +56,6 @@ public final class MemorySize {
       size /= 1024;
       unit++;
     }
-    return String.format(Locale.ROOT, "%.2f%c", size, units.charAt(unit));
+    return Decimals.statistic(size, 2) + units.charAt(unit);
   }
 }

@@ -87,8 +87,14 @@ public final class CommandStats {
   /** Returns the given latency percentile in microseconds, rounded up to a power of two. */
   public double percentile(double percent) {
     long rank = Math.max(1, (long) Math.ceil(calls * percent / 100));
+    long seen = 0;
+    int bucket = 0;
     for (int i = 0; i < Long.SIZE - 1; i++) {
-      if (countAtMost(i) >= rank) {
+      int last = Math.min(LatencyBuckets.index(1L << i), buckets.length - 1);
+      for (; bucket <= last; bucket++) {
+        seen += buckets[bucket];
+      }
+      if (seen >= rank) {
         return 1L << i;
       }
     }
