@@ -181,6 +181,11 @@ final class Database implements Keyspace {
   }
 
   @Override
+  public View key(long handle, View into) {
+    return records.key(handle, into);
+  }
+
+  @Override
   public void touch(long handle) {
     if (!records.isInline(handle)) {
       bigKeys.changed(handle, entries.overflowTable);

@@ -30,6 +30,7 @@ final class Index {
   private static final int CURSOR_SHIFT = 16;
   private static final int MAX_DEPTH = 24;
   private static final int MERGE_THRESHOLD = 200;
+  private static final int PREFETCHED_SLOTS = 64;
 
   private final Records records;
   private final Hasher hasher;
@@ -42,6 +43,12 @@ final class Index {
   private int maxSlots;
 
   private long entries;
+
+  /** The memory used, which always equals {@link #recount}. */
+  private long bytes;
+
+  /** Accumulates prefetched values, so that the compiler cannot eliminate the reads. */
+  private long sink;
 
   Index(Records records, Hasher hasher, MemoryTracker memory) {
     this.records = records;
@@ -62,7 +69,7 @@ final class Index {
     segmentsOfDepth[0] = 1;
     maxSlots = first.slots.length;
     entries = 0;
-    memory.add(first.bytes() + directoryBytes());
+    account(first.bytes() + directoryBytes());
   }
 
   /** Inserts all entries again, after the hash function has changed. */
@@ -84,12 +91,21 @@ final class Index {
 
   /** Removes all entries. */
   void clear() {
-    memory.add(-bytes());
+    account(-bytes());
     reset();
   }
 
-  /** Computes the memory used, in bytes, by visiting all segments. */
   long bytes() {
+    return bytes;
+  }
+
+  private void account(long moreBytes) {
+    bytes += moreBytes;
+    memory.add(moreBytes);
+  }
+
+  /** Computes the memory used, in bytes, by visiting all segments. For tests. */
+  long recount() {
     long sum = directoryBytes();
     for (int i = 0; i < directory.length; i += span(directory[i])) {
       sum += directory[i].bytes();
@@ -144,7 +160,7 @@ final class Index {
     long before = segment.bytes();
     segment.insert(segment.tagOf(hash), handle);
     maxSlots = Math.max(maxSlots, segment.slots.length);
-    memory.add(segment.bytes() - before);
+    account(segment.bytes() - before);
     entries++;
   }
 
@@ -209,6 +225,7 @@ final class Index {
       long begin = segment.depth == 0 ? 0 : at >>> (64 - segment.depth) << (64 - segment.depth);
       long[] slots = segment.slots;
       long last = -1;
+      int prefetchedEnd = 0;
       for (int i = segment.lowerBound(segment.tagOf(at)); i < slots.length; i++) {
         if (slots[i] == 0) {
           continue;
@@ -220,6 +237,10 @@ final class Index {
         }
         if (remaining <= 0 && tag != last) {
           return position;
+        }
+        if (i >= prefetchedEnd) {
+          prefetchedEnd = Math.min(slots.length, i + Math.min(remaining, PREFETCHED_SLOTS));
+          prefetchKeys(slots, i, prefetchedEnd);
         }
         visitor.visit(slots[i] & IndexSegment.HANDLE_MASK);
         last = tag;
@@ -236,6 +257,19 @@ final class Index {
         return at >>> CURSOR_SHIFT;
       }
     }
+  }
+
+  /**
+   * Hash order is random in memory, so a scan overlaps its cache misses as {@link Prefetch} does.
+   */
+  private void prefetchKeys(long[] slots, int from, int end) {
+    long sum = 0;
+    for (int i = from; i < end; i++) {
+      if (slots[i] != 0) {
+        sum += records.prefetchKey(slots[i] & IndexSegment.HANDLE_MASK);
+      }
+    }
+    sink += sum;
   }
 
   /**
@@ -282,7 +316,7 @@ final class Index {
     long before = segment.bytes();
     segment.resize(capacity);
     maxSlots = depth == 0 ? segment.slots.length : Math.max(maxSlots, segment.slots.length);
-    memory.add(segment.bytes() - before);
+    account(segment.bytes() - before);
   }
 
   private void split(IndexSegment segment, long hash) {
@@ -292,7 +326,7 @@ final class Index {
       for (int i = 0; i < doubled.length; i++) {
         doubled[i] = directory[i / 2];
       }
-      memory.add(4L * directory.length);
+      account(4L * directory.length);
       directory = doubled;
       depth++;
     }
@@ -308,7 +342,7 @@ final class Index {
         half.insert(half.tagOf(entryHash), handle);
       }
     }
-    memory.add(low.bytes() + high.bytes() - segment.bytes());
+    account(low.bytes() + high.bytes() - segment.bytes());
     segmentsOfDepth[segment.depth]--;
     segmentsOfDepth[low.depth] += 2;
     install(hash & -bit << 1, low);
@@ -324,7 +358,7 @@ final class Index {
     }
     boolean isLow = (hash & bit) == 0;
     IndexSegment merged = IndexSegment.merged(isLow ? segment : other, isLow ? other : segment);
-    memory.add(merged.bytes() - segment.bytes() - other.bytes());
+    account(merged.bytes() - segment.bytes() - other.bytes());
     segmentsOfDepth[segment.depth] -= 2;
     segmentsOfDepth[merged.depth]++;
     install(hash, merged);
@@ -339,7 +373,7 @@ final class Index {
     for (int i = 0; i < halved.length; i++) {
       halved[i] = directory[2 * i];
     }
-    memory.add(-4L * halved.length);
+    account(-4L * halved.length);
     directory = halved;
     depth--;
   }

@@ -1,6 +1,7 @@
 package dev.trimaran.cache.core.store;
 
 import dev.trimaran.cache.core.model.LittleEndian;
+import dev.trimaran.cache.core.store.packed.View;
 import java.util.Arrays;
 
 /**
@@ -197,6 +198,19 @@ final class Records {
 
   int keyLength(long handle) {
     return has(meta(handle), KEY_OVERFLOW) ? keyArray(handle).length : keyBytes(shape(handle));
+  }
+
+  View key(long handle, View into) {
+    return has(meta(handle), KEY_OVERFLOW)
+        ? into.of(keyArray(handle))
+        : into.of(array(handle), offset(handle) + HEADER_BYTES, keyBytes(shape(handle)));
+  }
+
+  /** Loads the flags and the start of the key into the CPU cache. The result has no meaning. */
+  int prefetchKey(long handle) {
+    byte[] array = array(handle);
+    int at = offset(handle);
+    return array[at + 8] + array[Math.min(at + HEADER_BYTES + 8, array.length - 1)];
   }
 
   boolean hasKey(long handle, byte[] key, int offset, int length) {

@@ -69,6 +69,9 @@ final class Inspection {
     assertThat(sums[1]).isEqualTo(entries.volatileCount());
     assertThat(sums[2]).isEqualTo(entries.overflowTable.heldBytes());
     assertThat(database.randomHandle() == Keyspace.ABSENT || sums[0] > 0).isTrue();
+    for (Index index : entries.indexes) {
+      assertThat(index.bytes()).isEqualTo(index.recount());
+    }
     return entries.indexBytes() + entries.overflowTable.bytes();
   }
 }

@@ -28,7 +28,7 @@ final class Iteration {
               cursor,
               SCAN_BATCH_SIZE,
               handle -> {
-                key.of(keys.keyArray(handle), keys.keyOffset(handle), keys.keyLength(handle));
+                keys.key(handle, key);
                 if (matchesAll || Pattern.matches(pattern, key)) {
                   reply.bulk(key.array(), key.offset(), key.length());
                   count[0]++;
@@ -49,8 +49,9 @@ final class Iteration {
             cursor,
             steps,
             handle -> {
-              key.of(keys.keyArray(handle), keys.keyOffset(handle), keys.keyLength(handle));
-              if (request.accepts(keys.type(handle)) && request.accepts(key)) {
+              keys.key(handle, key);
+              if (request.accepts(key)
+                  && (!request.hasType() || request.accepts(keys.type(handle)))) {
                 request.found(key);
               }
             });

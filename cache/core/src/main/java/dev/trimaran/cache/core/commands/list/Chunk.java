@@ -188,6 +188,9 @@ final class Chunk {
   }
 
   private int length(int at) {
+    if (data[at] >= 0) {
+      return data[at];
+    }
     int length = 0;
     int shift = 0;
     int from = at;

@@ -29,24 +29,42 @@ public final class Pattern {
     if (text.length() == 0) {
       return pattern.length() == 0;
     }
-    return new Pattern(pattern).matches(text);
+    // Most patterns start with a literal prefix, which rejects most texts.
+    int prefix = 0;
+    int maxPrefix = Math.min(pattern.length(), text.length());
+    while (prefix < maxPrefix && isLiteral(pattern.array()[pattern.offset() + prefix])) {
+      if (pattern.array()[pattern.offset() + prefix] != text.array()[text.offset() + prefix]) {
+        return false;
+      }
+      prefix++;
+    }
+    return new Pattern(pattern).matchesAfter(prefix, text);
   }
 
-  private boolean matches(View text) {
+  private static boolean isLiteral(byte letter) {
+    return letter != '*' && letter != '?' && letter != '[' && letter != '\\';
+  }
+
+  private boolean matchesAfter(int prefix, View text) {
+    at += prefix;
     int textEnd = text.offset() + text.length();
-    int textAt = text.offset();
+    int textAt = text.offset() + prefix;
     int afterStar = -1;
     int retry = 0;
     while (textAt < textEnd) {
       if (at < end && pattern[at] == '*') {
         at++;
+        if (at == end) {
+          return true;
+        }
         afterStar = at;
         retry = textAt;
       } else if (at < end && accepts(text.array()[textAt])) {
         textAt++;
       } else if (afterStar >= 0) {
         at = afterStar;
-        textAt = ++retry;
+        retry = nextCandidate(text.array(), retry + 1, textEnd);
+        textAt = retry;
       } else {
         return false;
       }
@@ -55,6 +73,17 @@ public final class Pattern {
       at++;
     }
     return at == end;
+  }
+
+  /** If the next pattern element is a literal byte, skips the text up to that byte. */
+  private int nextCandidate(byte[] text, int from, int textEnd) {
+    byte wanted = pattern[at];
+    boolean skips = isLiteral(wanted);
+    int textAt = from;
+    while (skips && textAt < textEnd && text[textAt] != wanted) {
+      textAt++;
+    }
+    return textAt;
   }
 
   /**

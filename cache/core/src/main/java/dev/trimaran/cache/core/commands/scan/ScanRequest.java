@@ -115,6 +115,11 @@ public final class ScanRequest {
     return !hasPattern || Pattern.matches(pattern, element);
   }
 
+  /** Returns whether the request has a {@code TYPE} filter. */
+  public boolean hasType() {
+    return type != null;
+  }
+
   /** Returns whether a type passes the {@code TYPE} filter. An unknown type name matches no key. */
   public boolean accepts(ValueType valueType) {
     return type == null || valueType.text().equalsIgnoreCase(type);

@@ -1,5 +1,6 @@
 package dev.trimaran.cache.core.commands.set;
 
+import dev.trimaran.cache.core.model.LittleEndian;
 import dev.trimaran.cache.core.store.packed.Bytes;
 import java.util.Arrays;
 
@@ -26,11 +27,11 @@ final class IntegerSet {
 
   long get(int index) {
     int at = index * width;
-    long value = data[at + width - 1];
-    for (int i = width - 2; i >= 0; i--) {
-      value = value << 8 | (data[at + i] & 0xFF);
-    }
-    return value;
+    return switch (width) {
+      case Short.BYTES -> data[at + 1] << 8 | (data[at] & 0xFF);
+      case Integer.BYTES -> LittleEndian.getInt(data, at);
+      default -> LittleEndian.getLong(data, at);
+    };
   }
 
   boolean has(long value) {
@@ -39,7 +40,8 @@ final class IntegerSet {
 
   /** Adds a value; returns whether it is new. */
   boolean add(long value) {
-    int index = search(value);
+    // Intersections and differences add their members in ascending order.
+    int index = size > 0 && value > get(size - 1) ? -size - 1 : search(value);
     if (index >= 0) {
       return false;
     }

@@ -24,12 +24,14 @@ record WeightedElement(byte[] element, double number, byte @Nullable [] text) {
    * deterministic.
    */
   static final Comparator<WeightedElement> BY_NUMBER =
-      Comparator.comparingDouble(WeightedElement::number)
-          .thenComparing(WeightedElement::element, Arrays::compareUnsigned);
+      (one, other) ->
+          one.number == other.number
+              ? Arrays.compareUnsigned(one.element, other.element)
+              : Double.compare(one.number, other.number);
 
   /** Orders by the bytes of the weight. */
   static final Comparator<WeightedElement> BY_TEXT =
-      Comparator.comparing(WeightedElement::text, Comparator.nullsFirst(Arrays::compareUnsigned));
+      (one, other) -> Arrays.compareUnsigned(one.text, other.text);
 
   /**
    * Pairs an element with its weight. For a numeric sort, the weight is parsed, and a missing

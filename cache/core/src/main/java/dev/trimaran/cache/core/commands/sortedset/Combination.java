@@ -2,6 +2,8 @@ package dev.trimaran.cache.core.commands.sortedset;
 
 import dev.trimaran.cache.core.store.packed.CommandMemory;
 import dev.trimaran.cache.core.store.packed.ValueLimits;
+import dev.trimaran.cache.core.store.ranked.RankedMembers;
+import java.util.function.DoubleBinaryOperator;
 
 /**
  * Computes the union, intersection or difference of several input sets (the sources). As in Redis,
@@ -12,15 +14,15 @@ record Combination(
     SortedSetValue result, Aggregate aggregate, ValueLimits limits, CommandMemory memory) {
 
   void union(Source[] sources) {
+    RankedMembers.Accumulator scores = result.accumulate();
+    DoubleBinaryOperator combine = aggregate::of;
     for (Source source : Source.bySize(sources)) {
       source.forEach((member, score) -> {
-        double weighted = nanToZero(source.weight() * score);
-        double before = result.score(member);
-        double after = Double.isNaN(before) ? weighted : aggregate.of(before, weighted);
         memory.resizeResult(result.bytesWith(member));
-        result.put(member, before, after, limits);
+        scores.merge(member, nanToZero(source.weight() * score), combine);
       });
     }
+    scores.finish(member -> memory.resizeResult(result.bytesWith(member)));
   }
 
   void intersection(Source[] sources) {
@@ -36,7 +38,7 @@ record Combination(
         combined = aggregate.of(combined, other * sorted[i].weight());
       }
       memory.resizeResult(result.bytesWith(member));
-      result.put(member, combined, limits);
+      result.add(member, combined, limits);
     });
   }
 
@@ -48,7 +50,7 @@ record Combination(
         }
       }
       memory.resizeResult(result.bytesWith(member));
-      result.put(member, score, limits);
+      result.add(member, score, limits);
     });
   }
 

@@ -131,7 +131,7 @@ final class SortedSetRanges {
       RankedMembers.Cursor cursor = cursor(set, span);
       for (int i = 0; i < span.size() && cursor.next(member); i++) {
         call.memory().resizeResult(result.bytesWith(member));
-        result.put(member, cursor.score(), limits);
+        result.add(member, cursor.score(), limits);
       }
     }
     SortedSets.replace(call, 1, result, "zrangestore");
@@ -206,8 +206,9 @@ final class SortedSetRanges {
     SortedSetValue set = (SortedSetValue) call.keys().collection(handle);
     Span span = range.ranksIn(set.members(), false);
     if (span.size() > 0) {
-      for (int rank = span.end() - 1; rank >= span.first(); rank--) {
-        set.removeAt(rank);
+      // In ascending order, most removals are at the start of a leaf and need no search.
+      for (int i = 0; i < span.size(); i++) {
+        set.removeAt(span.first());
       }
       call.changed(KeyEvent.SORTED_SET, event, 1);
       call.dirty(span.size() - 1);

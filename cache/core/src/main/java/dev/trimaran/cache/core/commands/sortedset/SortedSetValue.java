@@ -79,7 +79,7 @@ public final class SortedSetValue implements CollectionValue, Sampleable {
   public SortedSetValue copy() {
     SortedSetValue result = new SortedSetValue(seed);
     result.reportsListpack = reportsListpack;
-    members.forEach(result.members::put);
+    members.forEach((member, score) -> result.members.put(member, Double.NaN, score));
     return result;
   }
 
@@ -114,6 +114,16 @@ public final class SortedSetValue implements CollectionValue, Sampleable {
       reportsListpack = false;
     }
     return members.put(member, before, reportsListpack && score == 0 ? 0.0 : score);
+  }
+
+  /** Adds a member that is known to be absent, which saves a lookup. */
+  void add(View member, double score, ValueLimits limits) {
+    put(member, Double.NaN, score, limits);
+  }
+
+  /** See {@link RankedMembers#accumulate}. The reported encoding must be {@code skiplist}. */
+  RankedMembers.Accumulator accumulate() {
+    return members.accumulate();
   }
 
   /** Removes a member. Returns whether it existed. */

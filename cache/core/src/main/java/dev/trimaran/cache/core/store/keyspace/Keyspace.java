@@ -85,6 +85,11 @@ public interface Keyspace {
 
   int keyLength(long handle);
 
+  /** Points the view at an entry's key. */
+  default View key(long handle, View into) {
+    return into.of(keyArray(handle), keyOffset(handle), keyLength(handle));
+  }
+
   // Strings.
 
   /** Stores a string, replacing any previous value of any type. Returns the entry's handle. */

@@ -33,9 +33,15 @@ public final class Bytes {
   }
 
   static boolean rangeEquals(byte[] array, int offset, int length, View other) {
-    return length == other.length()
-        && Arrays.equals(
-            array, offset, offset + length, other.array(), other.offset(), other.offset() + length);
+    if (length != other.length()) {
+      return false;
+    }
+    if (length == 0) {
+      return true;
+    }
+    // The names in a collection often share a prefix, so the last byte rejects most of them.
+    return array[offset + length - 1] == other.array()[other.offset() + length - 1]
+        && LittleEndian.rangeEquals(array, offset, other.array(), other.offset(), length);
   }
 
   /**

@@ -42,6 +42,9 @@ public final class PackedList {
 
   /** Returns the offset of the element after the one at {@code at}. */
   public int next(int at) {
+    if (data[at] >= 0) {
+      return at + 1 + data[at];
+    }
     int length = Bytes.readLength(data, at);
     return at + Bytes.lengthSize(length) + length;
   }
@@ -70,14 +73,7 @@ public final class PackedList {
 
   /** Returns the offset of the element with the given index. */
   public int at(int index) {
-    if (uniformSize > 0) {
-      return index * uniformSize;
-    }
-    int at = 0;
-    for (int i = 0; i < index; i++) {
-      at = next(at);
-    }
-    return at;
+    return index == count ? end : after(0, index);
   }
 
   public void add(View element) {
@@ -111,7 +107,7 @@ public final class PackedList {
   }
 
   /** Returns the offset after skipping {@code elements} elements from {@code at}. */
-  private int after(int at, int elements) {
+  public int after(int at, int elements) {
     int after = at + elements * uniformSize;
     for (int i = 0; uniformSize == 0 && i < elements; i++) {
       after = next(after);

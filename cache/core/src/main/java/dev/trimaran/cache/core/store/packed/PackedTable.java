@@ -268,8 +268,9 @@ public final class PackedTable {
   }
 
   private void split(Segment segment, int hash) {
-    Segment low = half(segment, 0);
-    Segment high = half(segment, 1);
+    Segment low = new Segment(seed, segment.depth + 1, Segment.MAX_SLOTS);
+    Segment high = new Segment(seed, segment.depth + 1, Segment.MAX_SLOTS);
+    segment.copyInto(low, high);
     int span = 1 << (depth - segment.depth);
     int first = (hash >>> (32 - depth)) & -span;
     Arrays.fill(directory, first, first + span / 2, low);
@@ -281,12 +282,6 @@ public final class PackedTable {
     high.index = segmentCount;
     segmentList[segmentCount++] = high;
     segmentBytes += low.bytes() + high.bytes() - segment.bytes();
-  }
-
-  private Segment half(Segment segment, int bit) {
-    Segment result = new Segment(seed, segment.depth + 1, Segment.MAX_SLOTS);
-    segment.copyInto(result, bit);
-    return result;
   }
 
   private void replace(int index, Segment segment) {
@@ -304,8 +299,8 @@ public final class PackedTable {
       return;
     }
     Segment merged = new Segment(seed, segment.depth - 1, Segment.MAX_SLOTS);
-    segment.copyInto(merged, -1);
-    buddy.copyInto(merged, -1);
+    segment.copyInto(merged, merged);
+    buddy.copyInto(merged, merged);
     int first = position & -(2 * bit);
     Arrays.fill(directory, first, first + 2 * bit, merged);
     replace(segment.index, merged);

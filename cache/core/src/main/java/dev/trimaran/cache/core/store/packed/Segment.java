@@ -2,6 +2,7 @@ package dev.trimaran.cache.core.store.packed;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.cache.core.model.LittleEndian;
+import java.util.Arrays;
 
 /**
  * One segment of a {@link PackedTable}. A segment holds the records (key-value pairs) of all keys
@@ -248,20 +249,20 @@ final class Segment {
   }
 
   /**
-   * Copies records to another segment. This segment must be discarded afterward. For a merge,
-   * {@code bit} is -1 and all records are copied. For a split, {@code bit} is 0 or 1 and selects
-   * half of the records: those whose hash has that value in the first bit after the segment's
-   * common prefix of {@code depth} bits.
+   * Copies each record to {@code low} or {@code high}, according to the first bit of its hash after
+   * the common prefix of {@code depth} bits. For a merge, both are the same segment. This segment
+   * must be discarded afterward.
    */
-  void copyInto(Segment other, int bit) {
+  void copyInto(Segment low, Segment high) {
     View key = new View();
-    other.reserve(bit < 0 ? live : live / 2);
+    int bytes = low == high ? live : live / 2;
+    low.reserve(bytes);
+    high.reserve(bytes);
     for (int slot = 0; slot < slots.length; slot++) {
       if (slots[slot] != 0) {
         int hash = hash(key(slot, key));
-        if (bit < 0 || (hash << depth) >>> 31 == bit) {
-          other.adopt(hash, this, record(slot));
-        }
+        Segment target = (hash << depth) >>> 31 == 0 ? low : high;
+        target.adopt(hash, this, record(slot));
       }
     }
   }
@@ -345,6 +346,10 @@ final class Segment {
   /** Compacts the live records into a new array. */
   private void rebuild(int capacity) {
     Checks.that(capacity <= OFFSET_MASK, "offsets in a segment must fit in 24 bits");
+    if (live == end) {
+      data = Arrays.copyOf(data, Math.max(INITIAL_BYTES, capacity));
+      return;
+    }
     byte[] to = new byte[Math.max(INITIAL_BYTES, capacity)];
     int filled = 0;
     for (int slot = 0; slot < slots.length; slot++) {

@@ -119,7 +119,7 @@ final class Inner extends Node {
       drop(index);
     } else if (index + 1 < count && child.canMergeWith(children[index + 1])) {
       mergeWithNext(index);
-    } else if (index > 0 && children[index - 1].canMergeWith(child)) {
+    } else if (index > 0 && child.canMergeWith(children[index - 1])) {
       mergeWithNext(index - 1);
     }
     return true;
@@ -170,8 +170,8 @@ final class Inner extends Node {
   }
 
   @Override
-  boolean canMergeWith(Node next) {
-    return next instanceof Inner inner && count + inner.count <= MERGE_THRESHOLD;
+  boolean canMergeWith(Node sibling) {
+    return sibling instanceof Inner inner && count + inner.count <= MERGE_THRESHOLD;
   }
 
   @Override

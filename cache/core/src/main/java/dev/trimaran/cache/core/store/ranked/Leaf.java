@@ -50,33 +50,28 @@ final class Leaf extends Node {
   boolean insert(double score, View member) {
     long before = bytes();
     int count = size();
-    int index = lowerBound(score);
-    int at = members.at(index);
-    while (index < count
-        && scores[index] == score
-        && Bytes.compare(members.view(at, new View()), member) < 0) {
-      at = members.next(at);
-      index++;
-    }
+    int index = countBefore(new Bound().beforeElement(score, member));
     if (count == scores.length) {
       scores = Arrays.copyOf(scores, count + count / 4 + 1);
     }
     System.arraycopy(scores, index, scores, index + 1, count - index);
     scores[index] = score;
-    members.insert(at, member);
+    members.insert(members.at(index), member);
     treeBytes.bytes += bytes() - before;
     return index == count;
   }
 
   @Override
   boolean remove(Bound bound) {
-    int index = countBefore(bound);
     int count = size();
-    if (index == count) {
-      return false;
-    }
+    int index = lowerBound(bound.score());
     int at = members.at(index);
-    if (!bound.matches(scores[index], members.view(at, new View()))) {
+    View member = new View();
+    while (index < count && !bound.matches(scores[index], members.view(at, member))) {
+      at = members.next(at);
+      index++;
+    }
+    if (index == count) {
       return false;
     }
     long before = bytes();
@@ -92,13 +87,45 @@ final class Leaf extends Node {
   @Override
   int countBefore(Bound bound) {
     int count = size();
-    int index = bound.hasScore() ? lowerBound(bound.score()) : 0;
-    int at = members.at(index);
+    if (bound.hasScore()) {
+      int first = lowerBound(bound.score());
+      int end = first;
+      while (end < count && scores[end] == bound.score()) {
+        end++;
+      }
+      return first == end ? first : searchTies(bound, first, end);
+    }
+    if (count > 0 && scores[0] == scores[count - 1]) {
+      return searchTies(bound, 0, count);
+    }
+    // Members with different scores are not in lexicographic order. Like Redis, take the first
+    // match.
+    int index = 0;
+    int at = 0;
     while (index < count && bound.isAfter(scores[index], members.view(at, new View()))) {
       at = members.next(at);
       index++;
     }
     return index;
+  }
+
+  /** Finds a bound by binary search in a range of elements that have the same score. */
+  private int searchTies(Bound bound, int first, int end) {
+    View member = new View();
+    int low = first;
+    int lowAt = members.at(first);
+    int high = end;
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      int at = members.after(lowAt, middle - low);
+      if (bound.isAfter(scores[middle], members.view(at, member))) {
+        low = middle + 1;
+        lowAt = members.next(at);
+      } else {
+        high = middle;
+      }
+    }
+    return low;
   }
 
   /** Returns the index of the first element whose score is at least {@code score}. */
@@ -137,7 +164,9 @@ final class Leaf extends Node {
 
   @Override
   boolean canMergeWith(Node other) {
-    return other instanceof Leaf leaf
+    // The first condition usually avoids a cache miss on the sibling.
+    return size() <= MERGE_THRESHOLD
+        && other instanceof Leaf leaf
         && size() + leaf.size() <= MERGE_THRESHOLD
         && (long) members.end() + leaf.members.end() <= MAX_BYTES / 2;
   }

@@ -32,8 +32,8 @@ abstract sealed class Node permits Leaf, Inner {
   /** Returns whether this node must be split. */
   abstract boolean isFull();
 
-  /** Returns whether this node can be merged with its next sibling. */
-  abstract boolean canMergeWith(Node next);
+  /** Returns whether this node can be merged with an adjacent sibling. */
+  abstract boolean canMergeWith(Node sibling);
 
   /**
    * Moves the second half of this node's contents to a new sibling, and returns that sibling.

@@ -7,6 +7,8 @@ import dev.trimaran.cache.core.model.LittleEndian;
 import dev.trimaran.cache.core.store.packed.Bytes;
 import dev.trimaran.cache.core.store.packed.PackedTable;
 import dev.trimaran.cache.core.store.packed.View;
+import java.util.function.Consumer;
+import java.util.function.DoubleBinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +32,7 @@ public final class RankedMembers {
   public static final int COPIES_PER_INSERTION = 4;
 
   private static final int SHALLOW_BYTES = 6 * Bytes.OBJECT_HEADER + 64;
+  private static final int[] NO_OFFSETS = new int[0];
 
   private final long seed;
   private final TreeBytes treeBytes = new TreeBytes();
@@ -109,7 +112,7 @@ public final class RankedMembers {
     insert(member, score);
     PackedTable large = table;
     if (large != null && !isNew && large.find(member, value)) {
-      LittleEndian.putLong(value.array(), value.offset(), Double.doubleToRawLongBits(score));
+      overwriteScore(value, score);
     } else if (large != null) {
       large.put(member, writeScore(score));
     }
@@ -191,6 +194,52 @@ public final class RankedMembers {
     return new Leaf(treeBytes);
   }
 
+  /**
+   * Starts to fill this set, which must be empty. Until {@link Accumulator#finish} returns, only
+   * the set's memory usage may be read.
+   */
+  public Accumulator accumulate() {
+    Checks.that(size() == 0, "only an empty set can be filled by an accumulator");
+    PackedTable scores = new PackedTable(seed);
+    table = scores;
+    return new Accumulator(scores);
+  }
+
+  /**
+   * Combines scores in the hash table alone, so that each member enters the tree only once, with
+   * its final score.
+   */
+  public final class Accumulator {
+    private final PackedTable scores;
+    private final View value = new View();
+
+    private Accumulator(PackedTable scores) {
+      this.scores = scores;
+    }
+
+    /** Adds a member, or combines its current score with {@code score}. */
+    public void merge(View member, double score, DoubleBinaryOperator combine) {
+      if (scores.find(member, value)) {
+        overwriteScore(value, combine.applyAsDouble(readScore(value), score));
+      } else {
+        scores.put(member, writeScore(score));
+      }
+    }
+
+    /**
+     * Builds the tree. If {@code beforeInsertion} throws an exception, the set must be discarded.
+     */
+    public void finish(Consumer<View> beforeInsertion) {
+      View member = new View();
+      PackedTable.Cursor cursor = scores.cursor();
+      while (cursor.next(member, value)) {
+        beforeInsertion.accept(member);
+        insert(member, readScore(value));
+      }
+      shrink();
+    }
+  }
+
   // Order.
 
   /**
@@ -224,7 +273,13 @@ public final class RankedMembers {
     private final boolean reverse;
     private @Nullable Leaf leaf;
     private int index;
-    private int[] offsets = new int[Leaf.MAX_ELEMENTS];
+
+    /** In ascending order, the offset of the member at {@link #index}. */
+    private int offset;
+
+    /** In descending order, the offsets of the members, because a leaf can only be read forward. */
+    private int[] offsets = NO_OFFSETS;
+
     private double score;
 
     private Cursor(int rank, boolean reverse) {
@@ -242,25 +297,26 @@ public final class RankedMembers {
         }
         at = inner.child(child);
       }
-      enter(at instanceof Leaf found ? found : null);
-      index = remaining;
+      enter(at.firstLeaf(), remaining);
     }
 
-    private void enter(@Nullable Leaf next) {
+    private void enter(@Nullable Leaf next, int first) {
       leaf = next;
+      index = first;
       if (next == null) {
         return;
       }
-      int count = next.size();
-      if (count > offsets.length) {
-        offsets = new int[count];
+      if (!reverse) {
+        offset = next.members().at(first);
+        return;
       }
-      int at = 0;
-      for (int i = 0; i < count; i++) {
-        offsets[i] = at;
+      if (first >= offsets.length) {
+        offsets = new int[first + 1];
+      }
+      for (int i = 1, at = 0; i <= first; i++) {
         at = next.members().next(at);
+        offsets[i] = at;
       }
-      index = reverse ? count - 1 : 0;
     }
 
     /** Points the view at the next member. Returns false at the end. */
@@ -270,12 +326,13 @@ public final class RankedMembers {
         return false;
       }
       score = current.score(index);
-      current.members().view(offsets[index], member);
+      current.members().view(reverse ? offsets[index] : offset, member);
+      offset = member.offset() + member.length();
       index += reverse ? -1 : 1;
       if (index < 0) {
-        enter(current.previous);
+        enter(current.previous, current.previous == null ? 0 : current.previous.size() - 1);
       } else if (index == current.size()) {
-        enter(current.next);
+        enter(current.next, 0);
       }
       return true;
     }
@@ -331,5 +388,9 @@ public final class RankedMembers {
 
   private static double readScore(View view) {
     return Double.longBitsToDouble(LittleEndian.getLong(view.array(), view.offset()));
+  }
+
+  private static void overwriteScore(View value, double score) {
+    LittleEndian.putLong(value.array(), value.offset(), Double.doubleToRawLongBits(score));
   }
 }

@@ -54,6 +54,11 @@ public final class ListpackReader {
 
   /** Reads the next element, which must be an integer. */
   public long integer() {
+    if (end - at >= 2 && array[at] >= 0) {
+      // Most integers in a stream entry have 7 bits, and are followed by a size of one byte.
+      at += 2;
+      return array[at - 2];
+    }
     skip();
     check(length < 0);
     return integer;
