@@ -67,18 +67,14 @@ final class Registers {
    * Raises each register of {@code target} to the value in {@code source}, if that value is higher.
    */
   static void merge(byte[] source, int sourceOffset, byte[] target, int targetOffset) {
-    // Four groups fill three longs. In ascending order, a read would overlap the previous write
-    // and have to wait for it.
-    for (int at = BYTES - 3 * Long.BYTES; at >= 0; at -= 3 * Long.BYTES) {
-      int from = sourceOffset + at;
-      int to = targetOffset + at;
-      long first = maxOfEach(group(source, from), group(target, to));
-      long second = maxOfEach(group(source, from + 6), group(target, to + 6));
-      long third = maxOfEach(group(source, from + 12), group(target, to + 12));
-      long fourth = maxOfEach(group(source, from + 18), group(target, to + 18));
-      LittleEndian.putLong(target, to, first | second << 48);
-      LittleEndian.putLong(target, to + 8, second >>> 16 | third << 32);
-      LittleEndian.putLong(target, to + 16, third >>> 32 | fourth << 16);
+    // In ascending order, each read would overlap the previous write and have to wait for it.
+    for (int at = BYTES - GROUP_BYTES; at >= 0; at -= GROUP_BYTES) {
+      long before = group(target, targetOffset + at);
+      long maxima = maxOfEach(group(source, sourceOffset + at), before);
+      if (maxima != before) {
+        LittleEndian.putInt(target, targetOffset + at, (int) maxima);
+        LittleEndian.putInt(target, targetOffset + at + 2, (int) (maxima >>> 16));
+      }
     }
   }
 
