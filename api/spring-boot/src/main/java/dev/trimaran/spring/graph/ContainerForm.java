@@ -189,6 +189,21 @@ record ContainerForm(Class<?> type, Setting setting, Factory factory) implements
 
   static void readElements(Object container, GraphReader in) throws DecodeException {
     List<@Nullable Object> elements = in.readAll();
+    // The most common containers need none of the checks of Tables.
+    if (container instanceof ArrayList list) {
+      list.addAll(elements);
+    } else if (container.getClass() == LinkedHashSet.class
+        && !in.isInCycle()
+        && Tables.formTree(elements)) {
+      for (Object element : elements) {
+        ((LinkedHashSet) container).add(element);
+      }
+    } else {
+      fill(container, elements, in);
+    }
+  }
+
+  private static void fill(Object container, List<@Nullable Object> elements, GraphReader in) {
     switch (container) {
       case List list -> list.addAll(elements);
       case Map map -> {

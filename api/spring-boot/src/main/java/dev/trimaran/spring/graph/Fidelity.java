@@ -127,6 +127,7 @@ enum Fidelity {
         || EXACT_VALUES.contains(type)
         || EXACT_MUTABLES.contains(type)
         || Wrappers.isExact(type)
+        || form instanceof LocalScalar
         || LocalForms.ALL.contains(form)) {
       return EXACT;
     }

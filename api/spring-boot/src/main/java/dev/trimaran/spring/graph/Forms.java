@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.util.ClassUtils;
@@ -51,7 +50,7 @@ final class Forms {
   private final Map<String, Form> builtIn = new HashMap<>();
   private final Map<String, Class<?>> known;
   private final Map<Class<?>, Choice> byClass = new ConcurrentHashMap<>();
-  private final List<Form> byNumber = new CopyOnWriteArrayList<>();
+  private volatile Form[] byNumber = {};
   private final Set<Class<?>> added = ConcurrentHashMap.newKeySet();
   private final Choice unloaded;
 
@@ -123,12 +122,12 @@ final class Forms {
   }
 
   Form numbered(int number) {
-    return byNumber.get(number);
+    return byNumber[number];
   }
 
   private synchronized int assignNumber(Form form) {
-    byNumber.add(form);
-    return byNumber.size() - 1;
+    byNumber = ObjectUtils.addObjectToArray(byNumber, form);
+    return byNumber.length - 1;
   }
 
   private Choice ofClass(Class<?> type) {

@@ -77,6 +77,9 @@ final class GraphReader {
     if (depth == GraphWriter.MAX_DEPTH) {
       throw new IllegalArgumentException("the entry is nested too deeply");
     }
+    if (form instanceof ScalarForm scalar && !isInCycle()) {
+      return scalar.read(this); // Most values take this branch, which avoids a virtual call.
+    }
     int outerLowest = lowest;
     lowest = NO_CYCLE;
     depth++;

@@ -92,9 +92,13 @@ final class GraphWriter {
 
   /** Avoids the identity hash code of a scalar, which costs more than writing the scalar. */
   private @Nullable Integer numberOf(Object value, Form form) {
-    boolean isRepeated =
-        form instanceof ScalarForm && !(forms.isLocal && ScalarForm.isNumberedLocally(value));
-    return isRepeated ? null : objectNumbers.get(value);
+    boolean mayBeNumbered = true;
+    if (form instanceof ScalarForm) {
+      mayBeNumbered = forms.isLocal && ScalarForm.isNumberedLocally(value);
+    } else if (form instanceof LocalScalar) {
+      mayBeNumbered = LocalScalar.isLarge(value);
+    }
+    return mayBeNumbered ? objectNumbers.get(value) : null;
   }
 
   private void writeReference(int number) {

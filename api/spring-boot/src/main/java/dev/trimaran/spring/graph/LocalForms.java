@@ -1,9 +1,7 @@
 package dev.trimaran.spring.graph;
 
 import dev.trimaran.spring.graph.PartsForm.Parts;
-import java.time.Duration;
 import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.Arrays;
 import java.util.Collections;
@@ -28,11 +26,6 @@ final class LocalForms {
           JdkValues.constant("EmptyList", Collections.emptyList()),
           JdkValues.constant("EmptySet", Collections.emptySet()),
           JdkValues.constant("EmptyMap", Collections.emptyMap()),
-          JdkValues.one(ZoneOffset.class, ZoneOffset::getTotalSeconds, ZoneOffset::ofTotalSeconds),
-          JdkValues.form(
-              Duration.class,
-              time -> Parts.of(time.getSeconds(), time.getNano()),
-              parts -> Duration.ofSeconds(parts.<Long>get(0), parts.<Integer>get(1))),
           JdkValues.form(
               OffsetDateTime.class,
               time -> Parts.of(time.toLocalDateTime(), time.getOffset()),
@@ -53,7 +46,8 @@ final class LocalForms {
   static Optional<Form> find(Class<?> type) {
     return ALL.stream()
         .filter(form -> form instanceof PartsForm<?> parts && parts.type() == type)
-        .findFirst();
+        .findFirst()
+        .or(() -> LocalScalar.find(type));
   }
 
   private static PartsForm<?> list(List<?> sample, Function<List<?>, Object> join) {

@@ -1,6 +1,7 @@
 package dev.trimaran.spring.graph;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.codec.Digests;
@@ -98,6 +99,8 @@ final class ObjectForm implements Form {
   /** Only a constructor can initialize a record, or the JDK's part of a collection. */
   private final @Nullable Constructor<?> constructor;
 
+  private final @Nullable ObjectInstantiator<?> allocator;
+
   ObjectForm(Class<?> type) {
     check(type);
     this.type = type;
@@ -110,6 +113,7 @@ final class ObjectForm implements Form {
             .toArray();
     hasElements = CONTAINER_BASES.contains(ClassFields.of(type).jdkBase());
     constructor = isRecord || hasElements ? findConstructor() : null;
+    allocator = constructor == null ? ALLOCATORS.get(type) : null;
     String description =
         fields.stream()
             .map(field -> field.getGenericType().getTypeName() + " " + field.getName())
@@ -268,7 +272,7 @@ final class ObjectForm implements Form {
 
   Object create(@Nullable Object... arguments) {
     if (constructor == null) {
-      return ALLOCATORS.get(type).newInstance();
+      return requireNonNull(allocator).newInstance();
     }
     try {
       return constructor.newInstance(arguments);

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Checks that the sets and maps of a copy are affordable, and that they find their own keys. */
 final class Tables {
   private static final Set<Class<?>> PLAIN =
-      Set.of(String.class, Integer.class, Long.class, Boolean.class, Double.class, UUID.class);
+      Set.of(Integer.class, Long.class, Boolean.class, Double.class, UUID.class);
 
   private Tables() {}
 
@@ -32,7 +32,7 @@ final class Tables {
 
   /** Returns whether a value is comparable and has no parts. */
   static boolean isPlain(Object value) {
-    return value instanceof Enum || PLAIN.contains(value.getClass());
+    return value instanceof String || value instanceof Enum || PLAIN.contains(value.getClass());
   }
 
   /** Returns the size of a collection or map, and 0 for any other object. */

@@ -9,6 +9,7 @@ import java.math.BigInteger;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -120,7 +121,9 @@ class FidelityTest {
             time.atZone(ZoneId.of("UTC")),
             Duration.ofNanos(random.nextLong()),
             new Date(random.nextLong()),
-            BigDecimal.valueOf(random.nextLong(), random.nextInt()),
+            BigDecimal.valueOf(random.nextLong() >> random.nextInt(8), random.nextInt()),
+            new BigDecimal(new BigInteger(64, random), 2),
+            LocalDate.ofEpochDay(random.nextInt()),
             new UUID(random.nextLong(), random.nextLong()),
             Double.longBitsToDouble(random.nextLong()),
             String.valueOf((char) random.nextInt()).repeat(random.nextInt(64)),
