@@ -297,7 +297,9 @@ public final class CacheEngine {
    */
   private @Nullable CommandSpec process(Client client, Arguments request, Reply reply, long nowMs) {
     int mark = reply.length();
-    current = client;
+    if (current != client) { // An unnecessary store costs a memory fence with G1.
+      current = client;
+    }
     CommandSpec spec = null;
     boolean admitted = false;
     try {
@@ -322,7 +324,10 @@ public final class CacheEngine {
         client.outcome = Outcome.QUEUED;
       } else {
         runner.run(client, spec, request, reply, true);
-        client.outcome = client.isBlocked() ? Outcome.BLOCKED : Outcome.SUCCEEDED;
+        Outcome outcome = client.isBlocked() ? Outcome.BLOCKED : Outcome.SUCCEEDED;
+        if (client.outcome != outcome) {
+          client.outcome = outcome;
+        }
       }
     } catch (CommandException rejection) {
       client.outcome = admitted ? Outcome.FAILED : Outcome.REJECTED;

@@ -159,9 +159,14 @@ public final class Client implements Subscriber, ClientState {
     if (predicate.test(spec)) {
       return true;
     }
-    return queueing
-        && spec.name().equals("exec")
-        && queue.stream().map(Queued::spec).anyMatch(predicate);
+    if (queueing && spec.name().equals("exec")) {
+      for (Queued queued : queue) {
+        if (predicate.test(queued.spec())) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   /** Estimates the memory that a queued request uses, in bytes. */

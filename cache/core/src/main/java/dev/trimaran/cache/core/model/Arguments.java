@@ -61,7 +61,9 @@ public final class Arguments {
 
   /** Clears the arguments and sets the array that subsequent arguments refer to. */
   public void begin(byte[] array) {
-    this.array = array;
+    if (this.array != array) { // An unnecessary store costs a memory fence with G1.
+      this.array = array;
+    }
     count = 0;
   }
 

@@ -56,7 +56,9 @@ final class ExpireCommands implements Handler {
     } else {
       call.keys().expiryTime(handle, expiryTime);
       call.changed(KeyEvent.GENERIC, "expire", 1);
-      call.journal(Arguments.of(PEXPIREAT, key, Long.toString(expiryTime).getBytes(US_ASCII)));
+      if (call.hasJournal()) {
+        call.journal(Arguments.of(PEXPIREAT, key, Long.toString(expiryTime).getBytes(US_ASCII)));
+      }
     }
     call.reply().integer(1);
   }

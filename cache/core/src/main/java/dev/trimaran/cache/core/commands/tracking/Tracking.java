@@ -57,7 +57,11 @@ public final class Tracking {
   private long deferredBytes;
   private long bytes;
   private long limitBytes = Long.MAX_VALUE;
-  private @Nullable ClientTracking running;
+  private @Nullable ClientTracking latest;
+
+  /** Whether the request of {@link #latest} has not ended yet. */
+  private boolean inRequest;
+
   private boolean active;
   private long limit = DEFAULT_LIMIT;
   private long items;
@@ -109,7 +113,10 @@ public final class Tracking {
 
   /** Marks the start of a request from this client. */
   public void begin(ClientTracking tracker) {
-    running = tracker;
+    if (latest != tracker) { // An unnecessary store costs a memory fence with G1.
+      latest = tracker;
+    }
+    inRequest = true;
   }
 
   /**
@@ -121,7 +128,7 @@ public final class Tracking {
    * @param spec the request's command, or null if the command is unknown
    */
   public void end(ClientTracking tracker, boolean queueing, @Nullable CommandSpec spec) {
-    running = null;
+    inRequest = false;
     if (tracker.caching) {
       tracker.caching = queueing || (spec != null && spec.isSubcommandOf("client"));
     }
@@ -163,7 +170,7 @@ public final class Tracking {
       return;
     }
     Name key = Name.of(array, offset, length);
-    ClientTracking writer = running;
+    ClientTracking writer = inRequest ? latest : null;
     if (writer == null) {
       broadcasts.modified(key);
     } else {
@@ -286,7 +293,7 @@ public final class Tracking {
   private void send(ClientTracking tracker, Consumer<Reply> keys, int keyBytes) {
     long redirect = tracker.options.redirect();
     Session recipient = redirect == 0 ? tracker.session : sessions.byId(redirect);
-    ClientTracking writer = running;
+    ClientTracking writer = inRequest ? latest : null;
     if (writer != null && (writer == tracker || writer.session == recipient)) {
       if (deferredBytes > maxPendingBytes()) {
         deferredFlushes.add(tracker);

@@ -288,9 +288,12 @@ public final class Session {
     return lastCommand;
   }
 
+  @SuppressWarnings("ReferenceEquality")
   public void recordRequest(long nowMs, String command) {
     lastRequestMs = nowMs;
-    lastCommand = command;
+    if (lastCommand != command) { // An unnecessary store costs a memory fence with G1.
+      lastCommand = command;
+    }
   }
 
   private static final class NullOutbox implements Outbox {
