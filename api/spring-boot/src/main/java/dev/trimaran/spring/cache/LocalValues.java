@@ -1,10 +1,8 @@
 package dev.trimaran.spring.cache;
 
-import dev.trimaran.base.reflect.ClassFields;
 import dev.trimaran.base.value.Codec;
 import dev.trimaran.spring.graph.GraphCodec;
 import dev.trimaran.spring.graph.UncacheableException;
-import java.io.Serializable;
 import java.nio.ByteBuffer;
 import java.util.function.Supplier;
 
@@ -30,13 +28,9 @@ final class LocalValues implements Codec<Object> {
 
   @Override
   public byte[] encode(Object value) {
-    boolean maySerialize =
-        value instanceof Serializable
-            || value instanceof Record
-            || ClassFields.isJdk(value.getClass());
     GraphCodec.Encoded graph;
     try {
-      graph = maySerialize ? graphs.writeOrDecline(value) : graphs.write(value);
+      graph = graphs.writeOrDecline(value);
     } catch (UncacheableException e) {
       return serialize(
           value,

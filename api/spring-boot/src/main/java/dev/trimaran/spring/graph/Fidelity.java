@@ -119,6 +119,9 @@ enum Fidelity {
 
   /** Returns the best fidelity that an object of a class can have. */
   static Fidelity of(Class<?> type, Form form) {
+    if (LazyAssociations.isCollection(type)) {
+      return PREFERS_SERIALIZATION; // A serialized collection still tracks its changes.
+    }
     if (!ClassFields.isJdk(type)) {
       return form instanceof ContainerForm ? UNCERTAIN : EXACT;
     }

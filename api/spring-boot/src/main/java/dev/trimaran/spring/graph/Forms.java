@@ -59,7 +59,8 @@ final class Forms {
   }
 
   private Forms(Form unloaded, Map<String, Class<?>> known, boolean isLocal) {
-    this.unloaded = new Choice(unloaded, assignNumber(unloaded), Fidelity.UNCERTAIN, false);
+    this.unloaded =
+        new Choice(unloaded, assignNumber(unloaded), Fidelity.PREFERS_SERIALIZATION, false);
     this.known = known;
     this.isLocal = isLocal;
     Stream.<List<? extends Form>>of(

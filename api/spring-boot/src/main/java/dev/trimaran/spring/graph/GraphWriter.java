@@ -50,7 +50,7 @@ final class GraphWriter {
   private int depth;
 
   /** Whether to stop at an object for which Java serialization is preferable. */
-  private final boolean mayDecline;
+  private boolean mayDecline;
 
   private Fidelity fidelity = Fidelity.EXACT;
   private boolean isImmutable = true;
@@ -154,6 +154,11 @@ final class GraphWriter {
 
   private long treeBytes() {
     return bytes.size() + savedBytes;
+  }
+
+  /** Makes the writer complete the graph, because Java serialization would fail. */
+  void ruleOutSerialization() {
+    mayDecline = false;
   }
 
   /** Returns whether the writer has stopped, which leaves the bytes incomplete. */

@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.codec.Digests;
 import dev.trimaran.base.reflect.ClassFields;
+import java.io.Serializable;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Proxy;
@@ -196,6 +197,9 @@ final class ObjectForm implements Form {
     String constant = constantName(value);
     out.bytes.string(constant);
     if (constant.isEmpty()) {
+      if (!(value instanceof Serializable)) {
+        out.ruleOutSerialization();
+      }
       out.register(value);
       writeFields(value, out);
       if (hasElements) {

@@ -14,6 +14,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.Date;
 import java.util.HashSet;
@@ -162,6 +163,15 @@ class FidelityTest {
   @Test
   void rejectsANumberThatTheReaderWouldReject() {
     assertRejectsOnlyTheSecond(BigInteger.TEN, BigInteger.TEN.pow(30_000));
+  }
+
+  @Test
+  void declinesOnlyAGraphThatMayBeSerializable() {
+    var node = new Node();
+    node.parts.add(new BitSet());
+    GraphCodec local = distributed.local();
+    assertThat(local.writeOrDecline(node.parts)).isNull();
+    assertThat(local.writeOrDecline(List.of(node))).isNotNull();
   }
 
   private void assertRejectsOnlyTheSecond(Object first, Object second) {
