@@ -115,7 +115,7 @@ final class Changes implements Effects, StoreListener {
       events.publish(keys.number(), kind, change.event, key);
       keyChanges.onEvent(keys, kind, change.event, key);
     }
-    if (change.cause != Change.Cause.COMMAND) {
+    if (change.cause != Change.Cause.COMMAND && journal.isRecording()) {
       journal.removed(keys.number(), Arguments.of(DEL, key.copy()));
     }
   }

@@ -33,6 +33,10 @@ public final class DirectCommands implements StoreLock.Sharing {
   private final Executor loop;
   private final DurabilityQueue durabilityQueue;
   private final Consumer<Throwable> onFailure;
+
+  /**
+   * Every exclusive section resets this flag, in case a caller has failed to schedule its flush.
+   */
   private boolean flushScheduled;
 
   /** Whether commands have produced output since the Redis clients last had no backlog. */
@@ -92,19 +96,23 @@ public final class DirectCommands implements StoreLock.Sharing {
     if (!tryLock(requester)) {
       return requester.ask(requests);
     }
+    CompletableFuture<byte[]> reply;
+    boolean schedulesFlush;
     try {
-      CompletableFuture<byte[]> reply = whenDurable(run(requester, requests));
-      if (!flushScheduled && needsFlush()) {
-        flushScheduled = true;
-        loop.execute(this::flush);
-      }
-      return reply;
+      reply = whenDurable(run(requester, requests));
+      schedulesFlush = !flushScheduled && needsFlush();
+      flushScheduled |= schedulesFlush;
     } catch (RuntimeException | Error e) {
       failure = e; // The event loop reports the failure, because this stack may be exhausted.
       throw e;
     } finally {
       lock.unlock();
     }
+    if (schedulesFlush) {
+      loop.execute(
+          execution::flushed); // Under the lock, this would wake the event loop only to wait.
+    }
+    return reply;
   }
 
   private byte[] run(InProcessClient requester, Arguments[] requests) {
@@ -143,12 +151,6 @@ public final class DirectCommands implements StoreLock.Sharing {
     return listener != null && listener.hasPendingWork();
   }
 
-  private void flush() {
-    flushScheduled = false;
-    producedOutput |= hasOutput();
-    execution.flushed();
-  }
-
   private void close(InProcessClient requester) {
     if (!tryLock(requester)) {
       requester.close();
@@ -165,6 +167,8 @@ public final class DirectCommands implements StoreLock.Sharing {
 
   @Override
   public void entered() {
+    producedOutput |= flushScheduled && hasOutput();
+    flushScheduled = false;
     if (failure != null && !clients.isClosed()) {
       clients.closeAll();
       onFailure.accept(failure);

@@ -134,18 +134,26 @@ final class LeaseRequests {
       call.keys().softTtls().set(handle, lifetime.softMs());
     }
     call.changed(KeyEvent.STRING, "set", 1);
+    if (lifetime.expiryMs() != Keyspace.NO_EXPIRY) {
+      call.event(call.keys(), KeyEvent.GENERIC, "expire", 1);
+    }
+    if (call.hasJournal()) {
+      journal(call, lifetime);
+    }
+    call.reply().integer(1);
+  }
+
+  private static void journal(Call call, SetLeaseOptions lifetime) {
     Arguments args = call.arguments();
     if (lifetime.expiryMs() == Keyspace.NO_EXPIRY) {
       call.journal(Arguments.of(SET, args.copy(1), args.copy(3)));
     } else {
-      call.event(call.keys(), KeyEvent.GENERIC, "expire", 1);
       byte[] at = Long.toString(lifetime.expiryMs()).getBytes(US_ASCII);
       call.journal(Arguments.of(SET, args.copy(1), args.copy(3), PXAT, at));
     }
     if (lifetime.softMs() != Keyspace.NO_EXPIRY) {
       call.journal(SoftExpireCommands.journalRequest(args.copy(1), lifetime.softMs()));
     }
-    call.reply().integer(1);
   }
 
   void release(Call call) {
