@@ -32,6 +32,19 @@ public final class Timeouts {
     }
   }
 
+  /** Returns how many of the next ticks only advance timers. */
+  public static int idleTicks(CoreState state) {
+    if (state.transfer() != null) {
+      return 0;
+    }
+    return switch (state.role()) {
+      case Follower follower -> follower.idleTicks(state.limits().electionTicks());
+      case Leader leader -> leader.idleTicks(state.limits());
+      case PreCandidate ignored -> 0;
+      case Candidate ignored -> 0;
+    };
+  }
+
   private static void campaignIf(CoreState state, boolean timedOut) {
     if (timedOut) {
       Campaign.startPreVote(state);

@@ -1,5 +1,6 @@
 package dev.trimaran.raft.core.engine;
 
+import dev.trimaran.base.Checks;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.raft.core.election.LeadershipTransfer;
@@ -42,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * caller must perform. Typical effects are sending requests to followers, writing to the disk (at
  * most once per step) and applying newly committed entries.
  */
-public final class RaftCore implements Consensus {
+public final class RaftCore implements Consensus, IdleTicks {
 
   private final CoreState state;
   private Role reportedRole = Role.FOLLOWER;
@@ -124,6 +125,19 @@ public final class RaftCore implements Consensus {
     FollowerReads.tick(state);
     Timeouts.tick(state);
     Replication.tick(state);
+  }
+
+  @Override
+  public int idleTicks() {
+    return Timeouts.idleTicks(state);
+  }
+
+  @Override
+  public void skipTicks(int count) {
+    Checks.that(count <= idleTicks(), "only idle ticks are skipped");
+    for (int i = 0; i < count; i++) {
+      tick();
+    }
   }
 
   private void onPersisted(long sequence) {

@@ -56,4 +56,16 @@ public final class Follower implements RoleState {
   public boolean hasActiveLeader(int electionTicks) {
     return leader != null && !leaderSuspected && timer.elapsed() < electionTicks;
   }
+
+  /**
+   * Returns how many ticks this node may sleep through. A sleeping node cannot detect a pause of
+   * its process, so only the first half of the minimum election timeout qualifies. The second half
+   * lets a node that resumes read the waiting heartbeats.
+   */
+  public int idleTicks(int electionTicks) {
+    if (!hasActiveLeader(electionTicks) || reads.awaitsResponse()) {
+      return 0;
+    }
+    return Math.max(0, electionTicks / 2 - timer.elapsed());
+  }
 }

@@ -26,6 +26,10 @@ public final class ForwardedReads {
     return forwarded.isEmpty() && !waiting.isEmpty();
   }
 
+  boolean awaitsResponse() {
+    return !forwarded.isEmpty();
+  }
+
   /**
    * Marks all waiting reads as forwarded to the leader. {@code newContext} is the context ID of the
    * request that is sent for these reads.

@@ -3,6 +3,7 @@ package dev.trimaran.raft.core.role;
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.raft.core.model.Configuration;
+import dev.trimaran.raft.core.model.ProgressState;
 import dev.trimaran.raft.core.model.RaftLimits;
 import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.core.model.View;
@@ -214,6 +215,20 @@ public final class Leader implements RoleState {
 
   public int quorumTicks() {
     return quorumTicks;
+  }
+
+  /** Returns the number of ticks before the tick that sends a heartbeat or checks the quorum. */
+  public int idleTicks(RaftLimits limits) {
+    int untilCheck = limits.electionTicks() - quorumTicks - 1;
+    if (followers.isEmpty()) {
+      return untilCheck;
+    }
+    for (Progress progress : followers.values()) {
+      if (progress.state() == ProgressState.SNAPSHOT) {
+        return 0; // A chunk has its own timeout.
+      }
+    }
+    return Math.min(untilCheck, limits.heartbeatTicks() - heartbeatTicks - 1);
   }
 
   /**

@@ -203,6 +203,11 @@ public final class Admission {
     record.rewrite();
   }
 
+  /** Returns whether this node has no handshakes to repeat, so that its ticks may come late. */
+  public boolean isIdle() {
+    return state instanceof Member && !members.hasVisitors();
+  }
+
   public void tick() {
     if (isStorageIdPending()) {
       return;

@@ -105,6 +105,10 @@ final class KnownMembers {
     }
   }
 
+  boolean hasVisitors() {
+    return !visitors.isEmpty();
+  }
+
   /**
    * Adopts the log's configuration.
    *

@@ -3,6 +3,7 @@ package dev.trimaran.raft.node.driver;
 import dev.trimaran.base.Durations;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Poller;
+import dev.trimaran.raft.core.engine.IdleTicks;
 import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.Consensus;
 import dev.trimaran.raft.core.model.Effect;
@@ -18,18 +19,14 @@ import dev.trimaran.raft.core.model.SnapshotMeta;
 import dev.trimaran.raft.core.model.View;
 import dev.trimaran.raft.node.admission.Admission;
 import dev.trimaran.raft.node.apply.Applier;
-import dev.trimaran.raft.node.kept.EntryFeed;
 import dev.trimaran.raft.node.kept.LogRepair;
 import dev.trimaran.raft.node.model.Counter;
 import dev.trimaran.raft.node.requests.Event;
 import dev.trimaran.raft.node.requests.Failure;
 import dev.trimaran.raft.node.requests.NodeContext;
-import dev.trimaran.raft.node.requests.PeerRequests;
 import dev.trimaran.raft.node.requests.Pending;
 import dev.trimaran.raft.node.requests.Reads;
-import dev.trimaran.raft.node.snapshot.SnapshotLoop;
 import dev.trimaran.raft.node.startup.StartupSync;
-import dev.trimaran.raft.node.wal.Wal;
 import dev.trimaran.raft.node.wire.Frame;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,25 +49,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Driver implements Poller {
 
-  /**
-   * The components that execute effects.
-   *
-   * @param repair the component that repairs corrupt log entries, or null. Repair is available only
-   *     for a log that is never compacted.
-   */
-  record Components(
-      Wal wal,
-      Outbound outbound,
-      Applier applier,
-      SnapshotLoop snapshots,
-      EntryFeed feed,
-      @Nullable LogRepair repair,
-      PeerRequests peerRequests,
-      Admission admission,
-      LogMemory logMemory,
-      FrameMemory frameMemory,
-      DelayedProposals delayed) {}
-
   private static final int SPACE_CHECK_TICKS = 50;
 
   /**
@@ -87,10 +65,9 @@ public final class Driver implements Poller {
   private final List<Consumer<View>> listeners = new ArrayList<>();
   private final List<Entry> toApply = new ArrayList<>();
   private final MemberChanges memberChanges;
-  private final long tickNanos;
+  private final TickSchedule schedule;
   private final int maxApplyLag;
-  private long nextTick;
-  private long ticks;
+  private int ticksUntilSpaceCheck = 1;
   private long reportedApplied;
   private boolean roleChanged;
   private @Nullable NodeId knownLeader;
@@ -124,9 +101,9 @@ public final class Driver implements Poller {
     this.components = components;
     this.shutdown = shutdown;
     this.startupSync = startupSync;
-    this.tickNanos = Durations.nanos(context.config().tick());
+    long tickNanos = Durations.nanos(context.config().tick());
     this.maxApplyLag = context.config().limits().maxApplyLag();
-    this.nextTick = context.world().clock().nanoTime() + tickNanos;
+    this.schedule = new TickSchedule(tickNanos, context.world().clock().nanoTime());
     this.reportedApplied = components.applier().applied();
     this.view = core.view();
     this.memberChanges = new MemberChanges(components.applier().initialConfiguration());
@@ -200,14 +177,14 @@ public final class Driver implements Poller {
     if (shutdown.isStopped() || !startupSync.isSynced()) {
       return IDLE;
     }
+    skipTicks(schedule.takeSkipped(nowNanos));
     inboxDepth.set(context.inbox().drain(this::event));
     reportApplied();
-    // After a long pause of the process, heartbeats from the leader may be waiting in the inbox. To
-    // avoid a needless election, handle the events before the tick, and count the whole pause as a
-    // single tick.
-    if (nowNanos - nextTick >= 0) {
+    // After a pause of the process, the inbox may hold heartbeats. Handling them before the tick
+    // avoids a needless election.
+    if (schedule.isDue(nowNanos)) {
       tick();
-      nextTick = Math.max(nextTick + tickNanos, nowNanos + tickNanos / 2);
+      schedule.ticked(nowNanos);
     }
     propose();
     if (shutdown.isStopped()) {
@@ -215,7 +192,7 @@ public final class Driver implements Poller {
     }
     flush();
     shutdown.advance(view);
-    return shutdown.isStopped() ? IDLE : nextTick;
+    return shutdown.isStopped() ? IDLE : schedule.sleep(idleTicks());
   }
 
   /** Returns true: every poll is short, because slow work runs on other event loops. */
@@ -397,12 +374,39 @@ public final class Driver implements Poller {
     context.proposals().fail(pending, reason, message);
   }
 
+  private int idleTicks() {
+    boolean isIdle =
+        schedule.maySleep()
+            && !shutdown.isClosing()
+            && memberChanges.isEmpty()
+            && context.proposals().pending() == 0
+            && context.reads().isEmpty()
+            && components.isIdle(view, schedule.horizonNanos());
+    return isIdle ? Math.min(IdleTicks.of(core).idleTicks(), ticksUntilSpaceCheck - 1) : 0;
+  }
+
+  private void skipTicks(int count) {
+    if (count > 0) {
+      IdleTicks.of(core).skipTicks(count);
+      for (int i = 0; i < count; i++) {
+        components.admission().tick();
+        components.frameMemory().tick();
+      }
+      runTimers(count);
+    }
+  }
+
   private void tick() {
-    ticks++;
     components.admission().tick();
     if (components.admission().participates()) {
       step(new Input.Tick());
     }
+    components.frameMemory().tick();
+    runTimers(1);
+  }
+
+  private void runTimers(int elapsedTicks) {
+    ticksUntilSpaceCheck -= elapsedTicks;
     context.proposals().tick(knownLeader != null);
     context.reads().tick();
     freeMemory();
@@ -411,7 +415,8 @@ public final class Driver implements Poller {
     if (components.repair() != null) {
       components.repair().tick();
     }
-    if (ticks % SPACE_CHECK_TICKS == 1) {
+    if (ticksUntilSpaceCheck <= 0) {
+      ticksUntilSpaceCheck = SPACE_CHECK_TICKS;
       components.wal().checkSpace();
       components.admission().checkSpace();
       components.snapshots().checkSpace();
@@ -434,13 +439,12 @@ public final class Driver implements Poller {
   }
 
   private void freeMemory() {
-    components.frameMemory().tick();
     components.delayed().expire(context.world().clock().nanoTime());
     components.logMemory().updateTarget();
     // A snapshot fails if the disk is full, so the next attempt waits for the check of the space.
     boolean mayStart =
         earlySnapshot.isCompletedExceptionally()
-            ? ticks % SPACE_CHECK_TICKS == 1
+            ? ticksUntilSpaceCheck <= 0
             : earlySnapshot.isDone();
     if (mayStart
         && !components.applier().isWritingSnapshot()

@@ -40,6 +40,10 @@ final class MemberChanges {
     calls.add(call);
   }
 
+  boolean isEmpty() {
+    return calls.isEmpty();
+  }
+
   void onCommitted(List<Entry> entries) {
     for (int i = 0; i < entries.size(); i++) {
       Entry entry = entries.get(i);

@@ -142,7 +142,7 @@ public final class NodeRuntime {
         new Driver(
             context,
             core,
-            new Driver.Components(
+            new Components(
                 wal,
                 outbound,
                 applier,

@@ -134,7 +134,7 @@ final class Scrub implements Poller {
     }
     Target target = current;
     if (target == null) {
-      return IDLE;
+      return nextCheckNanos();
     }
     if (nowNanos - nextStepNanos >= 0) {
       long bytes = step(target);
@@ -142,6 +142,16 @@ final class Scrub implements Poller {
       nextStepNanos = nowNanos + (long) ((double) bytes * SECOND / policy.bytesPerSecond());
     }
     return nextStepNanos;
+  }
+
+  private long nextCheckNanos() {
+    long next = IDLE;
+    for (Finding finding : findings.values()) {
+      if (next == IDLE || finding.checkAtNanos - next < 0) {
+        next = finding.checkAtNanos;
+      }
+    }
+    return next;
   }
 
   /** Returns the next file to check. Files that have failed a check come first. */

@@ -68,7 +68,7 @@ final class ListFile {
    * Starts to store the list, unless it is stored or a write is in progress. Called periodically.
    */
   void save(MemberList list) {
-    if (writing || list.equals(stored)) {
+    if (writing || has(list)) {
       return;
     }
     writing = true;
@@ -86,6 +86,10 @@ final class ListFile {
               }
               failureLogged = failure != null;
             });
+  }
+
+  boolean has(MemberList list) {
+    return list.equals(stored);
   }
 
   private CompletableFuture<Void> write(byte[] encoded) {

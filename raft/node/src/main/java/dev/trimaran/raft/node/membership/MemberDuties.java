@@ -95,6 +95,23 @@ final class MemberDuties {
     }
   }
 
+  /** Returns whether every group follows the list, so that only a new list can call for a duty. */
+  boolean isIdle(MemberList list) {
+    for (ClusterMember member : list.members()) {
+      if (member.state() == State.JOINING || member.state() == State.LEAVING) {
+        return false;
+      }
+    }
+    Configuration target = Reconciler.target(list);
+    for (long id : local.allGroups()) {
+      LocalGroups.Group group = groups.group(id);
+      if (group == null || !group.view().configuration().equals(target)) {
+        return false;
+      }
+    }
+    return reported && running.isEmpty() && list.isSettled();
+  }
+
   private void start(Kind kind, long group, Supplier<CompletableFuture<?>> attempt) {
     var duty = new Duty(kind, group);
     if (running.add(duty)) {

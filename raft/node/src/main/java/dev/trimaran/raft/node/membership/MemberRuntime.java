@@ -51,6 +51,8 @@ public final class MemberRuntime {
   /** The newest list that this node has seen. Its version never decreases, even during replay. */
   private volatile MemberList list;
 
+  private boolean isRecheckScheduled;
+
   /**
    * Reads this node's copy of the list. This constructor blocks.
    *
@@ -227,7 +229,7 @@ public final class MemberRuntime {
 
   private void checkPeriodically() {
     check();
-    loop.schedule(settings.checkInterval(), this::checkPeriodically);
+    loop.schedule(settings.electionTimeout(), this::checkPeriodically);
   }
 
   private void check() {
@@ -239,6 +241,15 @@ public final class MemberRuntime {
     if (!removed.isDone()) {
       duties.check(list);
     }
+    if (!isRecheckScheduled && !(file.has(list) && duties.isIdle(list))) {
+      isRecheckScheduled = true;
+      loop.schedule(settings.checkInterval(), this::recheck);
+    }
+  }
+
+  private void recheck() {
+    isRecheckScheduled = false;
+    check();
   }
 
   private void publish() {

@@ -25,7 +25,9 @@ public record MemberSettings(
     GroupLog logger,
     Set<PlantedBug> bugs) {
 
-  /** Returns the time between two comparisons of the list with this node's state. */
+  /**
+   * Returns the time between two comparisons of the list with this node's state, while they differ.
+   */
   Duration checkInterval() {
     return electionTimeout.dividedBy(10);
   }

@@ -38,6 +38,9 @@ public final class PeerRequests {
 
   private static final int MAX_PENDING = 65_536;
 
+  /** A node with more pending requests is busy, and does not search them for the first deadline. */
+  private static final int MAX_IDLE_PENDING = 32;
+
   private final World world;
   private final NodeId self;
   private final FrameCodec codec;
@@ -150,6 +153,18 @@ public final class PeerRequests {
     for (PendingRequest request : expired) {
       fail(request.answer(), Failure.TIMEOUT, "no answer from node " + request.peer() + " in time");
     }
+  }
+
+  public boolean mayExpireBefore(long nanos) {
+    if (pending.size() > MAX_IDLE_PENDING) {
+      return true;
+    }
+    for (PendingRequest request : pending.values()) {
+      if (request.deadlineNanos() - nanos < 0) {
+        return true;
+      }
+    }
+    return false;
   }
 
   public void stop(String message) {

@@ -51,6 +51,10 @@ public final class Reads {
     return true;
   }
 
+  public boolean isEmpty() {
+    return inFlight.get() == 0;
+  }
+
   public void add(Call call) {
     call.deadlineNanos = clock.nanoTime() + Durations.nanos(limits.proposalTimeout());
     accepted.add(1);

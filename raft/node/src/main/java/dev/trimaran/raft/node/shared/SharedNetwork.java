@@ -39,6 +39,9 @@ public final class SharedNetwork implements Poller, Network.Receiver {
   private volatile Loops.@Nullable Loop loop;
   private long nextSendNanos;
 
+  /** Whether the loop polls again without being woken. Guarded by {@code queued}. */
+  private boolean isScheduled;
+
   /**
    * Wraps {@code network} so that several groups can share it.
    *
@@ -80,22 +83,27 @@ public final class SharedNetwork implements Poller, Network.Receiver {
   public long poll(long nowNanos) {
     Map<NodeId, List<ByteBuffer>> outgoing = new TreeMap<>();
     synchronized (queued) {
-      if (queued.isEmpty()) {
-        nextSendNanos = 0;
-        return IDLE;
+      if (!isScheduled) {
+        nextSendNanos = endOfInterval(nowNanos);
       }
-      if (nextSendNanos == 0) {
-        nextSendNanos = nowNanos + intervalNanos - Math.floorMod(nowNanos, intervalNanos);
+      isScheduled = !queued.isEmpty();
+      if (!isScheduled) {
+        return IDLE;
       }
       if (nowNanos - nextSendNanos < 0) {
         return nextSendNanos;
       }
-      nextSendNanos = 0;
       queued.forEach((to, frames) -> outgoing.put(to, new ArrayList<>(frames.values())));
       queued.clear();
     }
     outgoing.forEach(this::sendBundled);
-    return IDLE;
+    // Heartbeats recur, so keeping the timer saves a wakeup in each interval.
+    nextSendNanos = endOfInterval(nowNanos);
+    return nextSendNanos;
+  }
+
+  private long endOfInterval(long nowNanos) {
+    return nowNanos + intervalNanos - Math.floorMod(nowNanos, intervalNanos);
   }
 
   private void sendBundled(NodeId to, List<ByteBuffer> frames) {
@@ -145,7 +153,7 @@ public final class SharedNetwork implements Poller, Network.Receiver {
   private void enqueue(NodeId to, long group, ByteBuffer frame) {
     boolean first;
     synchronized (queued) {
-      first = queued.isEmpty();
+      first = queued.isEmpty() && !isScheduled;
       queued.computeIfAbsent(to, peer -> new TreeMap<>()).put(group, frame);
     }
     Loops.Loop target = loop;

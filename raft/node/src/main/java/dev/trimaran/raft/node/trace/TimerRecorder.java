@@ -32,6 +32,7 @@ final class TimerRecorder {
   private final long tickMicros;
   private long lastTickMicros;
   private int ticksSinceLine;
+  private int skippedSinceLine;
   private long announcedExpiryMicros;
 
   /** The timeout in the last line, or 0 if the timer has stopped since. */
@@ -65,6 +66,35 @@ final class TimerRecorder {
     }
   }
 
+  void skipTicks(int count) {
+    lastTickMicros = Math.min(source.micros().getAsLong(), lastTickMicros + count * tickMicros);
+    ticksSinceLine += count;
+    skippedSinceLine = Math.min(QUIET_TICKS, skippedSinceLine + count);
+  }
+
+  /**
+   * Returns whether the node sleeps between messages, so that a restart must be recorded at once.
+   */
+  boolean isIdle() {
+    return skippedSinceLine >= QUIET_TICKS;
+  }
+
+  /** Returns whether the last line still describes the timer. */
+  boolean isRecorded() {
+    TimerView timer = current();
+    return timer == null || isAnnounced(timer, source.micros().getAsLong());
+  }
+
+  private boolean isAnnounced(TimerView timer, long now) {
+    long drift = Math.abs(now + leftMicros(timer, now) - announcedExpiryMicros);
+    return timer.timeoutTicks() == announcedTimeoutTicks && drift <= MAX_DRIFT_TICKS * tickMicros;
+  }
+
+  private long leftMicros(TimerView timer, long now) {
+    long sinceTick = Math.clamp(now - lastTickMicros, 0, tickMicros);
+    return Math.max(0, timer.leftTicks() * tickMicros - sinceTick);
+  }
+
   /** The caller must call {@link #recordNow} before the step, so that only its effect is seen. */
   void recordAfterLostConnection() {
     TimerView timer = current();
@@ -83,15 +113,14 @@ final class TimerRecorder {
       return;
     }
     long now = source.micros().getAsLong();
-    long sinceTick = Math.clamp(now - lastTickMicros, 0, tickMicros);
-    long left = Math.max(0, timer.leftTicks() * tickMicros - sinceTick);
-    if (timer.timeoutTicks() == announcedTimeoutTicks
-        && Math.abs(now + left - announcedExpiryMicros) <= MAX_DRIFT_TICKS * tickMicros) {
+    if (isAnnounced(timer, now)) {
       return;
     }
+    long left = leftMicros(timer, now);
     announcedTimeoutTicks = timer.timeoutTicks();
     announcedExpiryMicros = now + left;
     ticksSinceLine = 0;
+    skippedSinceLine = 0;
     end.accept(
         begin
             .get()

@@ -1,6 +1,7 @@
 package dev.trimaran.raft.node.trace;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.raft.core.engine.IdleTicks;
 import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.Consensus;
 import dev.trimaran.raft.core.model.Effect;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * describe normal replication and reads, called <em>routine</em> lines, are therefore limited to a
  * maximum number per clock tick. All other lines are always written.
  */
-public final class Trace implements Consensus {
+public final class Trace implements Consensus, IdleTicks {
 
   /** The version of the trace format. */
   public static final int VERSION = 1;
@@ -120,11 +121,28 @@ public final class Trace implements Consensus {
     return consensus.electionTimer();
   }
 
+  /** A restart of the timer that has not been recorded yet needs ticks to be recorded. */
+  @Override
+  public int idleTicks() {
+    return isComplete() || timer.isRecorded() ? IdleTicks.of(consensus).idleTicks() : 0;
+  }
+
+  @Override
+  public void skipTicks(int count) {
+    IdleTicks.of(consensus).skipTicks(count);
+    countTicks(count);
+    timer.skipTicks(count);
+  }
+
+  private void countTicks(int count) {
+    allowance = Math.min(maxAllowance(), allowance + (long) count * source.routineLines());
+    ticksSinceState += count;
+  }
+
   @Override
   public List<Effect> step(Input input) {
     if (input instanceof Input.Tick) {
-      allowance = Math.min(maxAllowance(), allowance + source.routineLines());
-      ticksSinceState++;
+      countTicks(1);
     } else if (input instanceof Input.Received(NodeId from, Message message)) {
       write("receive", from, message);
     } else if (input instanceof Input.SnapshotInstalled(SnapshotMeta meta)) {
@@ -161,7 +179,7 @@ public final class Trace implements Consensus {
       timer.recordAfterTick(changed || isComplete());
     } else if (input instanceof Input.Unreachable) {
       timer.recordAfterLostConnection();
-    } else if (changed || isComplete()) {
+    } else if (changed || isComplete() || timer.isIdle()) {
       timer.recordNow();
     }
     for (int i = 0; i < effects.size(); i++) {

@@ -31,6 +31,7 @@ class MemberBugHuntTest {
     while (seed < firstSeed + BUDGET && !brokenBy(seed, bug).equals(invariant)) {
       seed++;
     }
+    System.out.println(bug + " is found by seed " + seed);
     assertThat(seed).as("a seed breaks '%s'", invariant).isLessThan(firstSeed + BUDGET);
     assertThat(brokenBy(seed, null)).as("the correct code with seed %d", seed).isEmpty();
   }

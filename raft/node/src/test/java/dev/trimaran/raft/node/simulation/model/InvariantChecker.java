@@ -1,6 +1,7 @@
 package dev.trimaran.raft.node.simulation.model;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.raft.core.engine.IdleTicks;
 import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.Consensus;
 import dev.trimaran.raft.core.model.Effect;
@@ -86,7 +87,7 @@ public final class InvariantChecker {
     }
   }
 
-  private final class Followed implements Consensus {
+  private final class Followed implements Consensus, IdleTicks {
 
     private final NodeRecord node;
     private final Consensus consensus;
@@ -105,6 +106,16 @@ public final class InvariantChecker {
     @Override
     public List<Effect> step(Input input) {
       return observe(input, () -> consensus.step(input));
+    }
+
+    @Override
+    public int idleTicks() {
+      return IdleTicks.of(consensus).idleTicks();
+    }
+
+    @Override
+    public void skipTicks(int count) {
+      IdleTicks.of(consensus).skipTicks(count);
     }
 
     /** The invariants see a membership change as a step with an empty proposal. */
