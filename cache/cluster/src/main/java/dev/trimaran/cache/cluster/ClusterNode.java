@@ -37,8 +37,18 @@ import org.jspecify.annotations.Nullable;
  * <p>The shell works in batches. It sets the time, passes inputs to {@link #step} and client
  * requests to the {@link #router}, and ends the batch with {@link Input.Flush}. Everything that a
  * batch writes to a peer then leaves in as few frames as possible.
+ *
+ * <p>The node is <em>idle</em> while the cluster is healthy, every shard is where the plan puts it,
+ * and only heartbeats arrive. An idle node sleeps until its next heartbeat or gossip probe. Any
+ * other input, or one unanswered ping, restores the normal tick interval, so timeouts keep their
+ * precision.
  */
 public final class ClusterNode {
+  /** The time between two ticks, unless the node is idle. */
+  public static final long TICK_MS = 20;
+
+  /** The time between two full ticks of an idle node, which release buffers and update metrics. */
+  private static final long IDLE_FULL_TICK_MS = 1000;
 
   /**
    * Limits the work of one flush, so that a chain of unblocked clients cannot starve the sockets.
@@ -62,6 +72,8 @@ public final class ClusterNode {
   private final RingView view;
   private @Nullable Gossip gossip;
   private long factsMs;
+  private long fullTickMs;
+  private long sleepsUntilMs;
 
   public ClusterNode(
       NodeSettings settings, ClusterHost host, Randomness randomness, EngineFactory factory) {
@@ -242,6 +254,9 @@ public final class ClusterNode {
 
   /** A node that has not joined yet may only send tables and proposals. */
   private void received(@Nullable Peer from, Message message) {
+    if (!(message instanceof Message.Acknowledgements || message instanceof Message.Gossip)) {
+      peers.markBusy();
+    }
     if (message instanceof Message.Table(OwnershipTable table)) {
       table(table);
     } else if (message instanceof Message.Proposal(byte[] command) && settings.facts().voter()) {
@@ -285,6 +300,9 @@ public final class ClusterNode {
   private void receivedGossip(Peer from, byte[] payload) {
     try {
       requireNonNull(gossip).received(from.run(), payload, peers.now());
+      if (!gossip.isSettled()) {
+        peers.markBusy();
+      }
     } catch (DecodeException e) {
       warnMalformed(e);
     }
@@ -349,10 +367,50 @@ public final class ClusterNode {
     }
   }
 
+  /** Returns the monotonic time by which the node needs a tick. Any input can make it earlier. */
+  public long nextTickMs() {
+    return peers.isIdle() ? sleepsUntilMs : peers.now() + TICK_MS;
+  }
+
+  /** Returns the time of the last tick that did more than send heartbeats. */
+  public long fullTickMs() {
+    return fullTickMs;
+  }
+
+  private boolean isSettled() {
+    return lifecycle.isSettled()
+        && requireNonNull(gossip).isSettled()
+        && view.moving().isEmpty()
+        && controller.isSettled()
+        && router.isSettled()
+        && receiver.isSettled()
+        && primaries.isSettled();
+  }
+
   private void tick() {
+    boolean wasIdle = peers.isIdle();
+    peers.updateIdle(this::isSettled);
+    if (peers.isIdle() && peers.now() >= primaries.nextHeartbeatMs()) {
+      peers.pingEarly(); // Pings and probes share one wakeup from here on.
+    }
     replicaStore.limitMemory(peers);
     peers.tick();
     advanceMembership(false);
+    if (wasIdle && peers.isIdle() && peers.now() - fullTickMs < IDLE_FULL_TICK_MS) {
+      peers.renewNeeds(fullTickMs);
+      requireNonNull(gossip).tick(peers.now());
+      primaries.probe();
+    } else {
+      fullTick();
+    }
+    if (peers.isIdle()) {
+      long heartbeatMs = Math.min(primaries.nextHeartbeatMs(), peers.nextPingMs());
+      sleepsUntilMs = requireNonNull(gossip).sleep(Math.max(heartbeatMs, peers.now() + 1));
+    }
+  }
+
+  private void fullTick() {
+    fullTickMs = peers.now();
     if (gossip != null) {
       if (peers.now() - factsMs >= settings.rules().timeoutMs()) {
         factsMs = peers.now();

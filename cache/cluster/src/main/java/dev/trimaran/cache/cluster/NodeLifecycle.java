@@ -75,6 +75,7 @@ final class NodeLifecycle {
 
   /** Proposes a command. A voter uses its own Raft node, and other nodes try the voters in turn. */
   void propose(TableCommand command) {
+    peers.markBusy();
     byte[] bytes = TableCodec.encode(command);
     if (settings.facts().voter()) {
       effects.add(new Effect.Propose(bytes));
@@ -159,6 +160,10 @@ final class NodeLifecycle {
   /** Returns whether the node has joined and its data belongs to the cluster. */
   boolean isAdmitted() {
     return state == State.ADMITTED;
+  }
+
+  boolean isSettled() {
+    return isAdmitted() && stoppingSinceMs.isEmpty();
   }
 
   /**

@@ -72,6 +72,12 @@ public final class Controller {
     return leads;
   }
 
+  /** Returns whether there is no failover, report or plan to repeat. */
+  public boolean isSettled() {
+    return !leads
+        || (failovers.isEmpty() && reported.isEmpty() && planner.isSettled(peers.table()));
+  }
+
   /** Ends the failovers whose row has changed. */
   public void tableChanged() {
     failovers
@@ -126,7 +132,8 @@ public final class Controller {
   /** Acts on new information, and periodically repeats messages that may have been lost. */
   public void flush() {
     boolean isRetryDue =
-        peers.now() - actedMs >= peers.rules().heartbeatMs() / RETRIES_PER_HEARTBEAT;
+        !peers.isIdle()
+            && peers.now() - actedMs >= peers.rules().heartbeatMs() / RETRIES_PER_HEARTBEAT;
     if (!leads || !peers.hasJoined() || !(hasNews || isRetryDue)) {
       return;
     }

@@ -42,4 +42,8 @@ final class Planner {
     settledVersion = table.version();
     return null;
   }
+
+  boolean isSettled(OwnershipTable table) {
+    return settledVersion == table.version();
+  }
 }

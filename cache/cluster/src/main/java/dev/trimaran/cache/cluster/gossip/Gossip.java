@@ -77,6 +77,7 @@ public final class Gossip {
 
   private boolean hasStarted;
   private long lastCallMs;
+  private long sleepsUntilMs = Long.MIN_VALUE;
   private long nextProbeMs;
   private long nextRecheckMs;
   private long nextGossipMs;
@@ -219,11 +220,12 @@ public final class Gossip {
   }
 
   /**
-   * Runs the timers that are due. Call this about every 20 ms. A gap of more than half the probe
-   * timeout between calls counts as a pause of this member.
+   * Runs the timers that are due. Call this about every 20 ms, except during a {@link #sleep}. A
+   * gap of more than half the probe timeout between calls counts as a pause of this member.
    */
   public void tick(long nowMs) {
     advance(nowMs);
+    sleepsUntilMs = nowMs;
     prober.tick(awakeMs);
     view.expireSuspicions(awakeMs);
     if (awakeMs >= nextProbeMs) {
@@ -248,19 +250,43 @@ public final class Gossip {
     }
   }
 
+  /** Returns whether all members are alive, and no probe or rumor is pending. */
+  public boolean isSettled() {
+    for (GossipPeer peer : view.peers()) {
+      if (peer.state.accuses()) {
+        return false;
+      }
+    }
+    return prober.isSettled() && (rumors.isEmpty() || view.peers().isEmpty());
+  }
+
+  /**
+   * Plans a gap that does not count as a pause, after a tick that found this member settled. The
+   * gap is shorter than half the probe timeout, so that even with an undetected pause, no probe
+   * times out.
+   *
+   * @return the time of the next tick, at most {@code limitMs}
+   */
+  public long sleep(long limitMs) {
+    long gapMs = Math.min(nextProbeMs - awakeMs, times.maxStepMs() * 4 / 5);
+    sleepsUntilMs = Math.min(limitMs, lastCallMs + gapMs);
+    return sleepsUntilMs;
+  }
+
   /**
    * Advances the clock. After a pause, pending probes are abandoned, because their answers may have
    * been lost.
    */
   private void advance(long nowMs) {
+    long maxStepMs = times.maxStepMs() + Math.max(sleepsUntilMs, lastCallMs) - lastCallMs;
     long stepMs = hasStarted ? Math.max(0, nowMs - lastCallMs) : 0;
     lastCallMs = hasStarted ? lastCallMs + stepMs : nowMs;
     hasStarted = true;
-    if (stepMs > times.maxStepMs()) {
+    if (stepMs > maxStepMs) {
       prober.abandonProbes();
       localHealth.increase(1);
     }
-    awakeMs += Math.min(stepMs, times.maxStepMs());
+    awakeMs += Math.min(stepMs, maxStepMs);
   }
 
   /** Returns a member's health. This member is always alive, and an unknown member is dead. */

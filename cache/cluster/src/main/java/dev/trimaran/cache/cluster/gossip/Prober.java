@@ -163,6 +163,10 @@ final class Prober {
     probes.clear();
   }
 
+  boolean isSettled() {
+    return probes.isEmpty() && relayed.isEmpty();
+  }
+
   void relay(int prober, PingRequest request, long nowMs) {
     if (view.peer(request.target()) == null || relayed.size() >= MAX_RELAYED) {
       outbox.send(prober, new Nack(request.number()));

@@ -264,7 +264,10 @@ public final class Link {
   /** Reports a gap again, because the report or the retransmission may have been lost. */
   void tick() {
     check();
-    owesStatus |= lastKnown > lastReceived;
+    if (lastKnown > lastReceived) {
+      owesStatus = true;
+      peer.markBusy();
+    }
   }
 
   private void check() {
@@ -321,6 +324,9 @@ public final class Link {
         earlyBytes += data.length();
       }
     }
+    if (lastKnown > lastReceived) {
+      peer.markBusy(); // The next tick reports the gap.
+    }
   }
 
   private void acknowledged(long number, boolean gap) {
@@ -372,6 +378,7 @@ public final class Link {
     lastSent = 0;
     lastReceived = 0;
     lastKnown = 0;
+    peer.markBusy();
     listener.reset(peer);
   }
 }

@@ -124,7 +124,7 @@ public final class Peer {
     return peers.windowBytes();
   }
 
-  /** Keeps monitoring the peer. Code that depends on the peer calls this at every tick. */
+  /** Keeps monitoring the peer. Code that depends on the peer calls this at every full tick. */
   public void need() {
     if (!isNeeded()) {
       answeredMs = peers.now();
@@ -134,6 +134,37 @@ public final class Peer {
 
   boolean isNeeded() {
     return peers.now() - neededMs <= NEEDED_BEATS * peers.rules().heartbeatMs();
+  }
+
+  void renewNeed(long sinceMs) {
+    if (neededMs >= sinceMs) {
+      need();
+    }
+  }
+
+  void markBusy() {
+    peers.markBusy();
+  }
+
+  /**
+   * Returns whether the peer is active and has answered since the last ping, so that no timeout is
+   * near.
+   */
+  boolean isHealthy() {
+    RingNode current = peers.table().running(member());
+    return !lost
+        && (answeredMs >= pingedMs || !isNeeded())
+        && disk() == DiskState.WRITABLE
+        && current != null
+        && current.state() == RingNode.State.ACTIVE;
+  }
+
+  void pingEarly() {
+    pingedMs = Long.MIN_VALUE / 2;
+  }
+
+  long nextPingMs() {
+    return isNeeded() ? pingedMs + peers.rules().heartbeatMs() : Long.MAX_VALUE;
   }
 
   /** Begins a frame for this peer in a reused buffer. */

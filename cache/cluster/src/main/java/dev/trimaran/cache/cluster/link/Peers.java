@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,6 +79,8 @@ public final class Peers {
   private long tickedMs;
   private long pausedUntilMs;
   private long changes;
+  private boolean hasWorked;
+  private boolean isIdle;
   private long windowBytes = Long.MAX_VALUE;
   private long roomBytes = Long.MAX_VALUE;
 
@@ -109,6 +112,7 @@ public final class Peers {
     // could come first and mistake the pause for a failure of the replicas.
     if (nowMs - tickedMs > rules.timeoutMs() / 2) {
       pausedUntilMs = nowMs;
+      markBusy();
       byRun.values().forEach(Peer::restartTimeout);
       toldMs.clear();
     }
@@ -176,6 +180,7 @@ public final class Peers {
 
   void changed() {
     changes++;
+    markBusy();
   }
 
   /** Returns the peer for a run, or null if the run has ended. */
@@ -211,7 +216,7 @@ public final class Peers {
   public void table(OwnershipTable next, Member me) {
     table = next;
     self = me;
-    changes++;
+    changed();
     List<Peer> ended =
         byRun.values().stream().filter(peer -> next.running(peer.member()) == null).toList();
     ended.forEach(peer -> byRun.remove(peer.run()));
@@ -324,6 +329,58 @@ public final class Peers {
   public void tick() {
     tickedMs = nowMs;
     byRun.values().forEach(Peer::tick);
+  }
+
+  /** Records work other than heartbeats, which may have started a timer. */
+  public void markBusy() {
+    hasWorked = true;
+    isIdle = false;
+  }
+
+  /**
+   * Returns whether the node was settled at its last tick, and has only exchanged heartbeats since.
+   */
+  public boolean isIdle() {
+    return isIdle;
+  }
+
+  /**
+   * Decides at the start of a tick whether the node is idle.
+   *
+   * @param isSettled whether the other parts of the node wait for nothing
+   */
+  public void updateIdle(BooleanSupplier isSettled) {
+    isIdle = !hasWorked && areAllHealthy() && isSettled.getAsBoolean();
+    hasWorked = false;
+  }
+
+  private boolean areAllHealthy() {
+    for (Peer peer : byRun.values()) {
+      if (!peer.isHealthy()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Keeps monitoring the peers that have been needed since the given time. */
+  public void renewNeeds(long sinceMs) {
+    for (Peer peer : byRun.values()) {
+      peer.renewNeed(sinceMs);
+    }
+  }
+
+  /** Makes the next tick ping all needed peers. */
+  public void pingEarly() {
+    byRun.values().forEach(Peer::pingEarly);
+  }
+
+  public long nextPingMs() {
+    long next = Long.MAX_VALUE;
+    for (Peer peer : byRun.values()) {
+      next = Math.min(next, peer.nextPingMs());
+    }
+    return next;
   }
 
   /** Returns the addresses of all other nodes that are not lost. */

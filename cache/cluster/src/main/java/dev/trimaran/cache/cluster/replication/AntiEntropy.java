@@ -16,6 +16,9 @@ final class AntiEntropy {
   /** One range is compared in each interval. */
   private static final long INTERVAL_MS = 50;
 
+  /** An idle node ticks less often, and makes up for at most this many intervals at once. */
+  private static final int MAX_IDLE_RANGES = 4;
+
   private final VNodeStore store;
   private final Primaries primaries;
   private long checkedMs;
@@ -28,8 +31,9 @@ final class AntiEntropy {
     this.primaries = primaries;
   }
 
-  void tick(long nowMs) {
-    if (nowMs - checkedMs >= INTERVAL_MS) {
+  void tick(long nowMs, boolean isIdle) {
+    long due = Math.min((nowMs - checkedMs) / INTERVAL_MS, isIdle ? MAX_IDLE_RANGES : 1);
+    for (int i = 0; i < due; i++) {
       checkedMs = nowMs;
       checkNextRange();
     }

@@ -192,6 +192,7 @@ public final class Primaries {
 
   /** Schedules a reconfiguration step. */
   void reconsider(Primary primary) {
+    peers.markBusy();
     toReconsider.add(primary);
   }
 
@@ -257,14 +258,44 @@ public final class Primaries {
   // Time.
 
   public void tick() {
-    streams.tick();
-    if (peers.now() - heartbeatMs >= peers.rules().heartbeatMs()) {
-      heartbeatMs = peers.now();
-      streams.probeAll();
+    if (peers.now() >= nextHeartbeatMs()) {
       toReconsider.addAll(all());
     }
-    antiEntropy.tick(peers.now());
+    probe();
     redundancy.tick();
+  }
+
+  /**
+   * Sends the probes and checksums that are due, which is all that an idle node needs of a tick.
+   */
+  public void probe() {
+    streams.tick();
+    if (peers.now() >= nextHeartbeatMs()) {
+      heartbeatMs = peers.now();
+      streams.probeAll();
+      for (Primary primary : byVnode) {
+        if (primary != null && primary.replicas().isEmpty()) {
+          primary.updateQuorum(); // No acknowledgement renews this lease.
+        }
+      }
+    }
+    antiEntropy.tick(peers.now(), peers.isIdle());
+  }
+
+  public long nextHeartbeatMs() {
+    return heartbeatMs + peers.rules().heartbeatMs();
+  }
+
+  /**
+   * Returns whether every primary serves with healthy replicas, and no replica waits to be dropped.
+   */
+  public boolean isSettled() {
+    for (Primary primary : byVnode) {
+      if (primary != null && !primary.isSettled()) {
+        return false;
+      }
+    }
+    return redundancy.isSettled();
   }
 
   /** Takes the steps that are due, and writes their messages to the streams. */

@@ -174,6 +174,20 @@ public final class Primary {
         && peers.now() - Stamps.ms(confirmed) < 2 * peers.rules().timeoutMs();
   }
 
+  /** Returns whether exactly the in-sync replicas follow this primary, and none begins to lag. */
+  boolean isSettled() {
+    long recentMs = peers.now() - 2 * peers.rules().heartbeatMs();
+    for (ReplicaProgress replica : replicas) {
+      if (!replica.isCaughtUp() || replica.healthyMs() < recentMs) {
+        return false;
+      }
+    }
+    return serves()
+        && proposal == null
+        && setChange == null
+        && replicas.size() == row.inSync().size() - 1;
+  }
+
   /**
    * Returns whether the in-sync replica set is smaller than {@code min-copies}, or is stuck with
    * replicas that cannot confirm a write.

@@ -137,6 +137,10 @@ public final class Redundancy {
     }
   }
 
+  boolean isSettled() {
+    return shortfalls.isEmpty() && !budget.hasDroppable();
+  }
+
   private void log(String reasons) {
     if (reasons.equals(logged)) {
       return;

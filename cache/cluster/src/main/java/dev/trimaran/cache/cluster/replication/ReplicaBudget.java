@@ -101,6 +101,7 @@ final class ReplicaBudget {
   private final Notices notices;
   private final List<Entry> entries;
   private long releaseSentMs;
+  private boolean hasDroppable;
 
   ReplicaBudget(Peers peers, ReplicaStore replicaStore, ReplicaSizes sizes, Notices notices) {
     this.peers = peers;
@@ -203,7 +204,8 @@ final class ReplicaBudget {
         droppable.add(entry);
       }
     }
-    boolean isShort = !droppable.isEmpty() && isShortOfMemory();
+    hasDroppable = !droppable.isEmpty();
+    boolean isShort = hasDroppable && isShortOfMemory();
     if (anyDropped || isShort) {
       store.compact(acceptBelow());
     }
@@ -216,6 +218,11 @@ final class ReplicaBudget {
       releaseSentMs = peers.now();
       sendReleases(droppable);
     }
+  }
+
+  /** Returns whether the last tick found a replica to which rule 5 applies. */
+  boolean hasDroppable() {
+    return hasDroppable;
   }
 
   private boolean isShortOfMemory() {

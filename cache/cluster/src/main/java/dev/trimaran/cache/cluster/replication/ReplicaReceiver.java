@@ -90,6 +90,7 @@ public final class ReplicaReceiver implements Link.Listener {
     }
     int code = message.small();
     if (code == RecordKind.UNIT.code() || code == RecordKind.ENTRY.code()) {
+      peers.markBusy();
       Replica replica = replicas.of(message.small());
       if (follows(replica, from)) {
         apply(replica, code == RecordKind.UNIT.code(), message);
@@ -102,6 +103,9 @@ public final class ReplicaReceiver implements Link.Listener {
           probe.replicas().forEach(each -> probed(from, probe.stamp(), each));
       case StreamMessage.Checksums checksums -> primaries.compared(from, checksums);
       case StreamMessage.FromPrimary control -> {
+        if (!(control instanceof StreamMessage.Check)) {
+          peers.markBusy();
+        }
         Replica replica = replicas.of(control.vnode());
         if (follows(replica, from)) {
           handle(replica, control, from.hasPublicSeedUnlikeThisNode());
@@ -315,6 +319,13 @@ public final class ReplicaReceiver implements Link.Listener {
   /** Returns whether {@link #flush} has more work to do. */
   public boolean isBusy() {
     return !comparing.isEmpty();
+  }
+
+  /** Returns whether no replica is arriving, and the disk keeps up. */
+  public boolean isSettled() {
+    return saves.isEmpty()
+        && replicas.storage.diskState() == DiskState.WRITABLE
+        && !replicas.storage.isBehind();
   }
 
   /** Sends checksums and acknowledgements. */

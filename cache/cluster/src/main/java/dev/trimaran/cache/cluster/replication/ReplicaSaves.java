@@ -89,6 +89,10 @@ public final class ReplicaSaves {
     return arriving.values().stream().anyMatch(Progress::needsMark);
   }
 
+  boolean isEmpty() {
+    return arriving.isEmpty();
+  }
+
   /** Returns whether {@link #hasUnsaved} has become true since the last call. */
   public boolean pollNewUnsaved() {
     boolean result = hasNewUnsaved;

@@ -141,6 +141,10 @@ public final class NodeQueries {
     busy.values().removeIf(report -> peers.now() - report.receivedMs() > peers.rules().timeoutMs());
   }
 
+  boolean isEmpty() {
+    return polls.isEmpty() && busy.isEmpty();
+  }
+
   public void received(Peer from, Message.Query query) {
     from.send(answer(query));
   }

@@ -207,6 +207,7 @@ public final class Router implements Link.Listener {
 
   /** Schedules a client for review, because an event may allow it to make progress. */
   void attend(RoutedClient client) {
+    peers.markBusy();
     if (client.schedule()) {
       attended.add(client);
     }
@@ -215,6 +216,7 @@ public final class Router implements Link.Listener {
 
   @Override
   public void received(Peer from, WireReader message) {
+    peers.markBusy();
     switch (ClientMessageKind.read(message)) {
       case REQUEST -> proxies.request(from, message);
       case REPLY -> {
@@ -281,6 +283,14 @@ public final class Router implements Link.Listener {
         client.check();
       }
     }
+  }
+
+  /** Returns whether no request, query or setting waits for a timeout or a retry. */
+  public boolean isSettled() {
+    return attended.isEmpty()
+        && queries.isEmpty()
+        && settings.isSynchronized()
+        && settings.local().unrecorded().isEmpty();
   }
 
   private void trimBuffers() {

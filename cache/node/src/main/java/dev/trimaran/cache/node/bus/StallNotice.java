@@ -26,7 +26,7 @@ public final class StallNotice implements TcpBus.Receiver {
     this.rules = rules;
     loop = Transport.NIO.loop("cache-stalls", true);
     bus = new TcpBus(loop, Transport.NIO, identity, this).with(faults);
-    loop.scheduleWithFixedDelay(this::check, 0, rules.heartbeatMs() / 2, TimeUnit.MILLISECONDS);
+    loop.execute(this::check);
   }
 
   /**
@@ -46,7 +46,11 @@ public final class StallNotice implements TcpBus.Receiver {
   private void check() {
     Beat beat = last;
     long stalledMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beat.nanos());
-    if (stalledMs > rules.heartbeatMs() && stalledMs < rules.requestTimeoutMs()) {
+    long repeatMs = rules.heartbeatMs() / 2;
+    // An idle event loop sleeps for up to one heartbeat interval.
+    long leftMs = rules.heartbeatMs() + repeatMs - stalledMs;
+    loop.schedule(this::check, leftMs > 0 ? leftMs : repeatMs, TimeUnit.MILLISECONDS);
+    if (leftMs <= 0 && stalledMs < rules.requestTimeoutMs()) {
       beat.addresses().forEach(address -> bus.send(address, Bus.Channel.CONTROL, beat.frame()));
       bus.flush();
     }

@@ -26,7 +26,7 @@ final class Alarm {
   /**
    * Requests a wakeup no later than {@code atMs}.
    *
-   * @param atMs the time in milliseconds since the epoch, or {@link #NEVER}
+   * @param atMs the time in milliseconds on the clock of {@code nowMs}, or {@link #NEVER}
    */
   void wakeAt(long atMs, long nowMs) {
     if (atMs >= pendingMs) {

@@ -63,7 +63,6 @@ import org.slf4j.LoggerFactory;
 public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
 
   private static final Logger LOG = LoggerFactory.getLogger(ClusterLoop.class);
-  private static final long TICK_MS = 20;
 
   /**
    * The services that the cache's event loop provides to this class.
@@ -97,6 +96,7 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
   private @Nullable TextFiles files;
   private @Nullable DamagedFiles damaged;
   private @Nullable Client lastClient;
+  private @Nullable Alarm ticks;
 
   private boolean flushScheduled;
   private boolean closed;
@@ -171,10 +171,8 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
     if (group != null) {
       group.listen(new TableListener());
     }
-    context
-        .loop()
-        .scheduleWithFixedDelay(
-            () -> context.script().runOrDefer(tick), 0, TICK_MS, TimeUnit.MILLISECONDS);
+    ticks = new Alarm(context.loop(), () -> context.script().runOrDefer(tick));
+    ticks.wakeAt(monotonicMs(), monotonicMs());
   }
 
   @Override
@@ -194,7 +192,7 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
   private Runnable periodically(Runnable yieldToLoop) {
     long[] lastYieldMs = {monotonicMs()};
     return () -> {
-      if (monotonicMs() - lastYieldMs[0] >= TICK_MS) {
+      if (monotonicMs() - lastYieldMs[0] >= ClusterNode.TICK_MS) {
         yieldToLoop.run();
         lastYieldMs[0] = monotonicMs();
       }
@@ -242,6 +240,7 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
       // earlier than its arrival.
       setTime();
     }
+    node.peers().markBusy();
     flushSoon();
     return connectedClient(client).request(request);
   }
@@ -268,11 +267,12 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
 
   /**
    * Runs an action on the {@link ClusterNode} and schedules a flush. Used for everything except
-   * incoming frames.
+   * incoming frames and ticks.
    */
   private void runOnNode(Runnable input) {
     if (!closed) {
       setTime();
+      node.peers().markBusy();
       input.run();
       flushSoon();
     }
@@ -312,6 +312,9 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
     bus.flush();
 
     memory.publish();
+    if (ticks != null) {
+      ticks.wakeAt(node.nextTickMs(), monotonicMs());
+    }
     context.flushed().run();
   }
 
@@ -326,18 +329,32 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
   }
 
   private void tick() {
-    runOnNode(() -> step(new Input.Tick()));
+    if (closed) {
+      return;
+    }
+    setTime();
+    step(new Input.Tick());
+    flushSoon();
     bus.beat(node.aliveFrame(), node.addresses());
     bus.limitMemory(context.process().heap().account());
-    long tableVersion = node.view().table().version();
-    if (tableVersion != statusTableVersion
-        || monotonicMs() - statusMs >= setup.node().rules().heartbeatMs()) {
-      statusTableVersion = tableVersion;
-      statusMs = monotonicMs();
-      status = new RingStatus(node.view().obstacle(), node.view().numbers());
-    }
+    updateStatus();
     if (node.hasLeft()) {
       leftCluster.complete(null);
+    }
+  }
+
+  private void updateStatus() {
+    long nowMs = node.peers().now();
+    long tableVersion = node.view().table().version();
+    boolean isDue =
+        nowMs - statusMs >= setup.node().rules().heartbeatMs() || node.fullTickMs() < nowMs;
+    if (tableVersion != statusTableVersion || isDue) {
+      // Heartbeats alone do not change the status, and computing it examines every shard.
+      if (tableVersion != statusTableVersion || node.fullTickMs() > statusMs) {
+        status = new RingStatus(node.view().obstacle(), node.view().numbers());
+      }
+      statusTableVersion = tableVersion;
+      statusMs = nowMs;
     }
   }
 
