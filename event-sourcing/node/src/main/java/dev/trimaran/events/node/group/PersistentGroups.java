@@ -38,6 +38,9 @@ public final class PersistentGroups implements AutoCloseable {
   /** How often this node checks for a leader change. */
   private static final long POLL_INTERVAL_MS = 100;
 
+  /** The interval of that check while this node runs no group. A request ends the wait. */
+  private static final long IDLE_POLL_INTERVAL_MS = 1_000;
+
   private static final long CATCH_UP_TIMEOUT_MS = 5_000;
 
   /** How long a call waits for a new leader to load the groups. */
@@ -49,6 +52,7 @@ public final class PersistentGroups implements AutoCloseable {
   private final GroupContext context;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
+  private final Condition requested = lock.newCondition();
   private final AtomicLong consumers = new AtomicLong();
   private final Thread watcher;
 
@@ -92,7 +96,10 @@ public final class PersistentGroups implements AutoCloseable {
         checkLeadership(context.cluster().leaderTerm());
         lock.lock();
         try {
-          if (closed || changed.await(POLL_INTERVAL_MS, TimeUnit.MILLISECONDS) && closed) {
+          if (!closed) {
+            awaitNextCheck();
+          }
+          if (closed) {
             return;
           }
         } finally {
@@ -101,6 +108,17 @@ public final class PersistentGroups implements AutoCloseable {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  private void awaitNextCheck() throws InterruptedException {
+    long leaderTerm = context.cluster().leaderTerm();
+    GroupRegistry loaded = current(leaderTerm);
+    boolean isIdle = loaded == null ? leaderTerm == 0 && registry == null : loaded.all().isEmpty();
+    if (isIdle && stopping.isEmpty()) {
+      requested.await(IDLE_POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
+    } else {
+      changed.await(POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
   }
 
@@ -193,6 +211,7 @@ public final class PersistentGroups implements AutoCloseable {
 
   /** Returns the registry, waiting for it to load if necessary. The caller must hold the lock. */
   private GroupRegistry registry(GroupKey key) throws GroupException {
+    requested.signal();
     long remaining = TimeUnit.MILLISECONDS.toNanos(READY_TIMEOUT_MS);
     long leaderTerm = context.cluster().leaderTerm();
     while (leaderTerm > 0 && current(leaderTerm) == null && remaining > 0 && !closed) {
@@ -489,6 +508,7 @@ public final class PersistentGroups implements AutoCloseable {
     lock.lock();
     try {
       closed = true;
+      requested.signal();
       unload(GroupConsumer.CloseReason.LEADERSHIP_LOST);
       changed.signalAll();
     } finally {

@@ -50,6 +50,9 @@ public final class EventIndex implements IndexSink {
   private static final Duration MAX_BACKLOG_PAUSE = Duration.ofSeconds(1);
   private static final Duration TRIM_PERIOD = Duration.ofMillis(100);
 
+  /** The period while the caches hold so little that trimming them would not help other work. */
+  private static final Duration SMALL_TRIM_PERIOD = Duration.ofSeconds(1);
+
   /** Caches up to this size are trimmed only when they are used. */
   private static final int SMALL_CACHE_BYTES = 1 << 20;
 
@@ -119,7 +122,7 @@ public final class EventIndex implements IndexSink {
     @Override
     public long poll(long nowNanos) {
       caches.trim();
-      return nowNanos + TRIM_PERIOD.toNanos();
+      return nowNanos + (caches.areSmall() ? SMALL_TRIM_PERIOD : TRIM_PERIOD).toNanos();
     }
 
     @Override

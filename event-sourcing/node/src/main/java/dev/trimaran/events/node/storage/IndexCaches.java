@@ -1,6 +1,7 @@
 package dev.trimaran.events.node.storage;
 
 import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.events.node.memory.CacheShare;
 import dev.trimaran.events.node.memory.LruCache;
 import java.nio.ByteBuffer;
@@ -14,6 +15,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class IndexCaches {
 
   private static final long MAX_READER_CACHE_BYTES = 2 << 20;
+  private static final long SMALL_BYTES = 256 << 10;
 
   record BlockKey(long first, int offset) {}
 
@@ -53,6 +55,10 @@ public final class IndexCaches {
   void trim() {
     recent.trim();
     all.forEach(LruCache::trim);
+  }
+
+  boolean areSmall() {
+    return account.pool(Purpose.EVENT_CACHES).usedBytes() <= SMALL_BYTES;
   }
 
   void close() {

@@ -89,18 +89,23 @@ public final class KvApi implements AutoCloseable {
             .map(service -> auth.guard(service.bindService()))
             .map(service -> ServerInterceptors.intercept(service, guard, replies, learner))
             .toList();
-    scheduleEvery(TICK_MS, leases::tick);
-    scheduleEvery(TICK_MS, auth::tick);
-    scheduleEvery(TICK_MS, physicalCompaction::tick);
-    scheduleEvery(TICK_MS, quota::tick);
-    scheduleEvery(TICK_MS, () -> memory.tick(clock.nanoTime()));
-    scheduleEvery(TICK_MS, machine::expireResults);
-    scheduleEvery(Math.min(TICK_MS, limits.progressInterval().toMillis()), watches::tick);
-    scheduleEvery(TICK_MS, () -> leader.tick(clock.nanoTime()));
-    scheduleCompaction(services, config.retention(), quota, clock);
+    scheduleEvery(
+        TICK_MS,
+        leases::tick,
+        auth::tick,
+        physicalCompaction::tick,
+        quota::tick,
+        () -> memory.tick(clock.nanoTime()),
+        machine::expireResults,
+        watches::tick,
+        () -> leader.tick(clock.nanoTime()),
+        autoCompaction(services, config.retention(), quota, clock));
+    if (limits.progressInterval().toMillis() < TICK_MS) {
+      scheduleEvery(limits.progressInterval().toMillis(), watches::tick);
+    }
   }
 
-  private void scheduleCompaction(
+  private static Runnable autoCompaction(
       ServiceContext services, HistoryRetention retention, Quota quota, Clock clock) {
     KvReader reader = services.reader();
     AutoCompaction compaction = new AutoCompaction(retention, clock.nanoTime());
@@ -109,18 +114,15 @@ public final class KvApi implements AutoCloseable {
         compaction.isBounded()
             ? Quota.Recovery.FREE_SPACE_OR_UNKNOWN_CAUSE
             : Quota.Recovery.RAISED_QUOTA;
-    scheduleEvery(
-        TICK_MS,
-        () -> {
-          if (followsCluster && !FoundingDefaults.compactsWithinQuota(reader)) {
-            quota.recover(Quota.Recovery.RAISED_QUOTA);
-          } else {
-            // A burst of writes can reach the quota before a compaction.
-            boolean freesSpace =
-                quota.recover(followsCluster ? Quota.Recovery.FREE_SPACE : configured);
-            compact(services, compaction, quota.usedBytes(), freesSpace, clock.nanoTime());
-          }
-        });
+    return () -> {
+      if (followsCluster && !FoundingDefaults.compactsWithinQuota(reader)) {
+        quota.recover(Quota.Recovery.RAISED_QUOTA);
+      } else {
+        // A burst of writes can reach the quota before a compaction.
+        boolean freesSpace = quota.recover(followsCluster ? Quota.Recovery.FREE_SPACE : configured);
+        compact(services, compaction, quota.usedBytes(), freesSpace, clock.nanoTime());
+      }
+    };
   }
 
   private static void compact(
@@ -162,13 +164,16 @@ public final class KvApi implements AutoCloseable {
     }
   }
 
-  private void scheduleEvery(long ms, Runnable task) {
+  /** The tasks share one timer, because separate timers drift apart and each wake the thread. */
+  private void scheduleEvery(long ms, Runnable... tasks) {
     Runnable guarded =
         () -> {
-          try {
-            task.run();
-          } catch (RuntimeException e) {
-            LOG.error("a periodic task of the key-value API failed and will be retried", e);
+          for (Runnable task : tasks) {
+            try {
+              task.run();
+            } catch (RuntimeException e) {
+              LOG.error("a periodic task of the key-value API failed and will be retried", e);
+            }
           }
         };
     var unused = timer.scheduleWithFixedDelay(guarded, ms, ms, TimeUnit.MILLISECONDS);
