@@ -25,6 +25,7 @@ import dev.trimaran.benchmarks.projections.ProjectionsCommand;
 import dev.trimaran.benchmarks.report.Results;
 import dev.trimaran.benchmarks.report.SuiteResult;
 import dev.trimaran.benchmarks.startup.FirstLockCommand;
+import dev.trimaran.benchmarks.startup.IdleCommand;
 import dev.trimaran.benchmarks.startup.TestClusterCommand;
 import dev.trimaran.benchmarks.startup.UpCommand;
 import java.io.IOException;
@@ -51,7 +52,7 @@ import picocli.CommandLine.Spec;
       "The main suites are up, kv, events, cache, embedded, raft and restart. The additional suites"
           + " are memory, expiry, events-bulk, cache-cluster, api and projections. Unless"
           + " --suites names them, the additional suites run one round, without the earlier release.",
-      "The suites first-lock, locks, kv-operations, event-operations,"
+      "The suites idle, first-lock, locks, kv-operations, event-operations,"
           + " api-lock (the lock of embedded members, from their start),"
           + " spring, spring-server,"
           + " test-cluster, kv-5 and cache-cluster-5 (five nodes), workers and events-postgres (the"
@@ -146,6 +147,7 @@ final class AllCommand implements Callable<Integer> {
               "",
               "--seconds=0.7;--max-warm-up=45",
               "--keys=10000"),
+          new Preset("idle", IdleCommand::new, "", "", "--rest=0;--window=1"),
           new Preset("locks", LocksCommand::new, "", "", ""),
           new Preset(
               "api-lock", ApiCommand::new, "--against=curator;--rows=lock;--threads=1", "", ""),

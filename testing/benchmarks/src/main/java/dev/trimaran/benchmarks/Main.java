@@ -16,6 +16,7 @@ import dev.trimaran.benchmarks.library.SpringCommand;
 import dev.trimaran.benchmarks.library.SpringServerCommand;
 import dev.trimaran.benchmarks.projections.ProjectionsCommand;
 import dev.trimaran.benchmarks.startup.FirstLockCommand;
+import dev.trimaran.benchmarks.startup.IdleCommand;
 import dev.trimaran.benchmarks.startup.TestClusterCommand;
 import dev.trimaran.benchmarks.startup.UpCommand;
 import picocli.CommandLine;
@@ -34,6 +35,7 @@ import picocli.CommandLine.Command;
       AllCommand.class,
       ReportCommand.class,
       UpCommand.class,
+      IdleCommand.class,
       TestClusterCommand.class,
       FirstLockCommand.class,
       LocksCommand.class,
