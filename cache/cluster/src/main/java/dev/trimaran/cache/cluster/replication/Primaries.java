@@ -258,7 +258,7 @@ public final class Primaries {
   // Time.
 
   public void tick() {
-    if (peers.now() >= nextHeartbeatMs()) {
+    if (peers.isIdle() || peers.now() >= nextHeartbeatMs()) {
       toReconsider.addAll(all());
     }
     probe();

@@ -194,7 +194,12 @@ class EventClusterSimulationTest {
       EventNode leader = cluster.currentLeader();
       if (leader != null) {
         switch (i) {
-          case 0 -> leader.scavenging().startAsync();
+          case 0 -> {
+            // The clients may have left no live event in their own streams.
+            leader.writer().write(EventCluster.event("late", 60, 100));
+            leader.scavenging().startAsync();
+          }
+          case 5 -> leader.writer().write(EventCluster.metadata("late", i, Commands.DELETED));
           case 1, 2, 3, 4 ->
               leader.writer().write(EventCluster.metadata(Commands.stream(i), i, Commands.DELETED));
           default -> leader.writer().write(EventCluster.event("filler", i, 3000));

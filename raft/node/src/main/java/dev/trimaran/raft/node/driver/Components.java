@@ -31,6 +31,7 @@ record Components(
   /** Returns whether no component needs a punctual tick before the given time. */
   boolean isIdle(View view, long untilNanos) {
     return admission.isIdle()
+        && view.applied() >= view.committed() // The applier does not wake the driver.
         && delayed.isEmpty()
         && !logMemory.needsSnapshot(view)
         && !peerRequests.mayExpireBefore(untilNanos);

@@ -21,9 +21,9 @@ class MemberBugHuntTest {
 
   @ParameterizedTest
   @CsvSource({
-    "NO_JOINT_STEP, 1, overlapping quorums",
+    "NO_JOINT_STEP, 2, overlapping quorums",
     "IN_FORCE_AT_COMMIT, 1, committed is durable",
-    "SURVIVES_SNAPSHOT, 2, latest configuration",
+    "SURVIVES_SNAPSHOT, 4, latest configuration",
     "STALE_LIST, 27, no member comes back",
   })
   void aRandomRunFindsTheBug(PlantedBug bug, long firstSeed, String invariant) {
@@ -31,7 +31,6 @@ class MemberBugHuntTest {
     while (seed < firstSeed + BUDGET && !brokenBy(seed, bug).equals(invariant)) {
       seed++;
     }
-    System.out.println(bug + " is found by seed " + seed);
     assertThat(seed).as("a seed breaks '%s'", invariant).isLessThan(firstSeed + BUDGET);
     assertThat(brokenBy(seed, null)).as("the correct code with seed %d", seed).isEmpty();
   }
