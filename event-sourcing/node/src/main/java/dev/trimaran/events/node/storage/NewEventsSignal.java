@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class NewEventsSignal {
 
   private static final Duration MAX_WAIT = Duration.ofDays(365);
+  private static final String METADATA_PREFIX = StreamNames.metadataOf("");
   private static final int STREAM_SLOTS = 1 << 12;
 
   /** The slot that every event changes. */
@@ -44,10 +45,11 @@ final class NewEventsSignal {
    * delete the other. A link stream has the slot of its index term.
    */
   static int slotOf(String stream) {
-    String name = stream;
-    while (StreamNames.isMetadata(name)) {
-      name = StreamNames.describedStream(name);
+    int start = 0;
+    while (stream.startsWith(METADATA_PREFIX, start)) {
+      start += METADATA_PREFIX.length();
     }
+    String name = stream.substring(start);
     IndexedName indexed = IndexedName.parse(name);
     return hash(indexed == null ? name : indexed.argument());
   }
