@@ -43,8 +43,8 @@ import java.util.function.UnaryOperator;
  * <p>If the node rejects a call, the method throws an {@link IllegalStateException} with the Redis
  * error message. If a write does not fit in the cache, the exception is a {@link
  * CacheFullException}. Calls after {@link #close} also throw an {@link IllegalStateException}. An
- * {@link Error} in the middle of a command, such as a stack overflow, closes the cache, because its
- * data may be inconsistent.
+ * {@link Error} in the middle of a command, such as an exhausted heap, closes the cache, because
+ * its data may be inconsistent.
  *
  * <p>A time to live (TTL) must be positive. It is rounded down to whole milliseconds, with a
  * minimum of one millisecond and a maximum of one million years.

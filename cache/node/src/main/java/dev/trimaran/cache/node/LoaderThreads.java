@@ -18,10 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class LoaderThreads {
 
-  private static final int MAX_SHALLOW_DEPTH = 16;
-
   /** A running loader, and the loader on the same thread that has requested its key. */
-  private record Load(LoaderThreads cache, byte[] key, @Nullable Load outer, int depth) {}
+  private record Load(LoaderThreads cache, byte[] key, @Nullable Load outer) {}
 
   private static final ThreadLocal<@Nullable Load> INNERMOST = new ThreadLocal<>();
 
@@ -31,16 +29,10 @@ final class LoaderThreads {
    */
   private final Map<ByteBuffer, ByteBuffer> waitsFor = new HashMap<>();
 
-  /** Returns whether the current thread is inside many loaders, of any caches. */
-  static boolean isDeeplyNested() {
-    Load load = INNERMOST.get();
-    return load != null && load.depth() > MAX_SHALLOW_DEPTH;
-  }
-
   /** Runs the loader of a key. */
   <T> T load(byte[] key, Supplier<T> loader) {
     Load outer = INNERMOST.get();
-    INNERMOST.set(new Load(this, key, outer, outer == null ? 1 : outer.depth() + 1));
+    INNERMOST.set(new Load(this, key, outer));
     try {
       return loader.get();
     } finally {

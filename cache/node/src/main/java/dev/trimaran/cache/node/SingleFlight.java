@@ -47,7 +47,6 @@ final class SingleFlight<V> {
 
   private final Supplier<Inside> clients;
   private final Inside shared;
-  private final Inside onLoop;
   private final Function<byte[], Optional<V>> reader;
   private final Codec<V> codec;
   private final byte[] leaseMs;
@@ -70,7 +69,6 @@ final class SingleFlight<V> {
       Duration lease) {
     this.clients = clients;
     this.shared = shared;
-    onLoop = clients.get();
     this.reader = reader;
     this.codec = codec;
     leaseMs = TtlArgument.ms(lease);
@@ -97,7 +95,7 @@ final class SingleFlight<V> {
    * is returned immediately and reloaded in the background.
    */
   V getOrRefresh(byte[] key, Lifetime lifetime, Supplier<V> loader) {
-    LeaseReply leaseReply = leaseReply(Arguments.of(GETLEASE, key, leaseMs), client());
+    LeaseReply leaseReply = leaseReply(Arguments.of(GETLEASE, key, leaseMs), shared);
     byte[] token = leaseReply.token();
     byte[] value = leaseReply.value();
     if (value != null) {
@@ -119,17 +117,9 @@ final class SingleFlight<V> {
     }
   }
 
-  /**
-   * Returns the client for requests that do not block. Recursive loaders can overflow the stack,
-   * which must not happen in the middle of a command.
-   */
-  private Inside client() {
-    return LoaderThreads.isDeeplyNested() ? onLoop : shared;
-  }
-
   /** Returns a lease or a value. Waits while another client holds the lease. */
   private LeaseReply awaitLease(byte[] key) {
-    LeaseReply reply = leaseReply(Arguments.of(GETLEASE, key, leaseMs), client());
+    LeaseReply reply = leaseReply(Arguments.of(GETLEASE, key, leaseMs), shared);
     if (reply.token() != null || reply.value() != null) {
       return reply;
     }
@@ -186,7 +176,7 @@ final class SingleFlight<V> {
       onLoaded.run();
       Arguments request = lifetime.setLease(key, token, codec.encode(value));
       try {
-        boolean stored = ReplyReader.integer(Futures.join(client().ask(request))) == 1;
+        boolean stored = ReplyReader.integer(Futures.join(shared.ask(request))) == 1;
         leaseReleased = true;
         return new Loaded<>(value, stored);
       } catch (CacheFullException e) {
@@ -195,7 +185,7 @@ final class SingleFlight<V> {
       }
     } finally {
       if (!leaseReleased) {
-        client().ask(Arguments.of(DELLEASE, key, token));
+        shared.ask(Arguments.of(DELLEASE, key, token));
       }
     }
   }

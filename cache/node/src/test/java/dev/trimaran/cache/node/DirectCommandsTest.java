@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.FutureTask;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -152,20 +153,29 @@ final class DirectCommandsTest {
   }
 
   @Test
-  void deeplyNestedLoadsRunTheirCommandsOnTheEventLoop() {
-    Set<Thread> threads = recordWritingThreads();
-    assertThat(loadNested(30)).isEqualTo("v");
-    assertThat(threads).anyMatch(thread -> thread.getName().startsWith("cache-loop"));
+  void theCacheSurvivesACallersStackOverflow() {
+    List<IntConsumer> calls =
+        List.of(
+            i -> cache.put("k", "v", HOUR), i -> cache.getAll(List.of("k")), i -> cache.get("k"));
+    for (IntConsumer call : calls) {
+      IntStream.range(0, 1000).forEach(call); // The stack probe must also work when compiled.
+      var recursion = new FutureTask<>(() -> recurse(call, 0));
+      Thread.ofPlatform().stackSize(256 << 10).start(recursion);
+      assertThatThrownBy(recursion::get).hasCauseInstanceOf(StackOverflowError.class);
+      cache.put("k", "after");
+      assertThat(port.get("k")).isEqualTo("after");
+    }
   }
 
-  private String loadNested(int depth) {
-    return depth == 0 ? "v" : cache.getOrLoad("" + depth, unused -> loadNested(depth - 1));
+  private static int recurse(IntConsumer call, int depth) {
+    call.accept(depth);
+    return depth < 0 ? 0 : recurse(call, depth + 1);
   }
 
   @Test
   void anErrorDuringACommandClosesTheCache() {
     Thread caller = Thread.currentThread();
-    Error error = new StackOverflowError("injected");
+    Error error = new OutOfMemoryError("injected");
     fixture.node.listen((database, change, key, value) -> {
       if (Thread.currentThread() == caller) {
         throw error;

@@ -129,6 +129,9 @@ public final class DirectReads {
   }
 
   private @Nullable Object readLocked(int database, byte[] key, Kind kind, long random) {
+    if (!StackProbe.hasRoom()) {
+      return null;
+    }
     long stamp = lock.readLock();
     try {
       long nowMs = clock.currentTimeMillis();
@@ -155,6 +158,9 @@ public final class DirectReads {
    * because a key is missing.
    */
   public @Nullable List<byte[]> readAll(int database, List<byte[]> keys) {
+    if (!StackProbe.hasRoom()) {
+      return null;
+    }
     long stamp = lock.readLock();
     try {
       long nowMs = clock.currentTimeMillis();

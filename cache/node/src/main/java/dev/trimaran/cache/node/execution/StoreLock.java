@@ -83,6 +83,7 @@ public final class StoreLock {
 
   /** Lets callers use the store. Must be called before the event loop uses the lock. */
   public void share(Sharing rules) {
+    StackProbe.hasRoom(); // Initializes the class before a stack is nearly full.
     sharing = rules;
   }
 
@@ -129,6 +130,9 @@ public final class StoreLock {
 
   /** Takes the write lock for a caller. Returns false if the event loop must run its request. */
   public boolean tryLockAsCaller() {
+    if (!StackProbe.hasRoom()) {
+      return false;
+    }
     for (int attempt = 1; attempt < MAX_CALLER_ATTEMPTS && allowsCommands; attempt++) {
       long stamp = exclusive ? 0 : tryWriteLock();
       if (stamp != 0) {

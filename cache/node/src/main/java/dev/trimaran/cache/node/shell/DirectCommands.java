@@ -8,6 +8,7 @@ import dev.trimaran.cache.core.model.KeyEvent;
 import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.node.execution.DirectReads;
 import dev.trimaran.cache.node.execution.Inside;
+import dev.trimaran.cache.node.execution.StackProbe;
 import dev.trimaran.cache.node.execution.StoreLock;
 import dev.trimaran.cache.node.execution.StoreLock.Reads;
 import dev.trimaran.cache.node.listener.CacheListener;
@@ -76,8 +77,14 @@ public final class DirectCommands implements StoreLock.Sharing {
   public Inside open(int database, BooleanSupplier throttles) {
     InProcessClient client = new InProcessClient(clients, database);
     return new Inside(
-        requests -> throttles.getAsBoolean() ? client.ask(requests) : ask(client, requests),
+        requests -> throttles.getAsBoolean() ? handOff(client, requests) : ask(client, requests),
         () -> close(client));
+  }
+
+  private static CompletableFuture<byte[]> handOff(
+      InProcessClient requester, Arguments[] requests) {
+    StackProbe.checkRoomForHandoff();
+    return requester.ask(requests);
   }
 
   private boolean tryLock(InProcessClient requester) {
@@ -94,7 +101,7 @@ public final class DirectCommands implements StoreLock.Sharing {
 
   private CompletableFuture<byte[]> ask(InProcessClient requester, Arguments[] requests) {
     if (!tryLock(requester)) {
-      return requester.ask(requests);
+      return handOff(requester, requests);
     }
     CompletableFuture<byte[]> reply;
     boolean schedulesFlush;
@@ -109,8 +116,8 @@ public final class DirectCommands implements StoreLock.Sharing {
       lock.unlock();
     }
     if (schedulesFlush) {
-      loop.execute(
-          execution::flushed); // Under the lock, this would wake the event loop only to wait.
+      // Under the lock, this call would wake the event loop only to make it wait.
+      loop.execute(execution::flushed);
     }
     return reply;
   }
