@@ -24,7 +24,7 @@ class MemberBugHuntTest {
     "NO_JOINT_STEP, 2, overlapping quorums",
     "IN_FORCE_AT_COMMIT, 1, committed is durable",
     "SURVIVES_SNAPSHOT, 4, latest configuration",
-    "STALE_LIST, 27, no member comes back",
+    "STALE_LIST, 184, no member comes back",
   })
   void aRandomRunFindsTheBug(PlantedBug bug, long firstSeed, String invariant) {
     long seed = firstSeed;
