@@ -30,6 +30,12 @@ final class ReceivedRequests {
 
   private long heldBytes;
 
+  /**
+   * Stored because {@link ReadSizes} reads it outside an exclusive section, while a caller of an
+   * embedded cache may disconnect this client to free memory. A stale value is harmless.
+   */
+  private int awaitedBytes;
+
   ReceivedRequests(InputPool pool, HeapShare heap, RequestParser parser) {
     this.pool = pool;
     this.heap = heap;
@@ -54,9 +60,7 @@ final class ReceivedRequests {
 
   /** Returns how many bytes of the incomplete request are missing and already have room. */
   int awaitedBytes() {
-    return input == null
-        ? 0
-        : Math.clamp(parser.incompleteBytes(), input.length(), input.capacity()) - input.length();
+    return awaitedBytes;
   }
 
   long heldBytes() {
@@ -147,5 +151,10 @@ final class ReceivedRequests {
     }
     pool.count(now - heldBytes);
     heldBytes = now;
+    awaitedBytes =
+        input == null
+            ? 0
+            : Math.clamp(parser.incompleteBytes(), input.length(), input.capacity())
+                - input.length();
   }
 }

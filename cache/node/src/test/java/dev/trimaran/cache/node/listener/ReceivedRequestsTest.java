@@ -8,6 +8,7 @@ import dev.trimaran.cache.core.model.ClientMemoryErrors;
 import dev.trimaran.cache.core.protocol.resp.RequestLimits;
 import dev.trimaran.cache.core.protocol.resp.RequestParser;
 import io.netty.buffer.Unpooled;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** The input of a paused client on a node without free memory. */
@@ -39,5 +40,28 @@ final class ReceivedRequestsTest {
   @Test
   void discardsALongRequest() {
     assertThat(isDiscarded("*2\r\n$4\r\nECHO\r\n$4000\r\n", "x".repeat(4000) + "\r\n")).isTrue();
+  }
+
+  @Test
+  void reportsAwaitedBytesWhileAnotherThreadDropsTheInput() {
+    received.add(Unpooled.copiedBuffer("*1\r\n$4000\r\n", US_ASCII));
+    assertThat(parser.next(requireNonNull(received.input())))
+        .isEqualTo(RequestParser.Outcome.INCOMPLETE);
+    received.settle();
+    assertThat(received.awaitedBytes()).isEqualTo(4000);
+    var dropping =
+        CompletableFuture.runAsync(() -> {
+          for (int i = 0; i < 200_000; i++) {
+            received.add(Unpooled.EMPTY_BUFFER);
+            received.clear();
+          }
+        });
+    int minBytes = 0;
+    while (!dropping.isDone()) {
+      minBytes = Math.min(minBytes, received.awaitedBytes());
+    }
+    dropping.join();
+    assertThat(minBytes).isZero();
+    assertThat(received.awaitedBytes()).isZero();
   }
 }
