@@ -110,6 +110,7 @@ class CallMemoryTest {
 
     Status end() {
       call.request(Integer.MAX_VALUE);
+      Await.until("the end of the call", status::isDone);
       return status.join();
     }
 
@@ -150,6 +151,19 @@ class CallMemoryTest {
           fixture.pass(SendWindow.STALL_TIMEOUT);
           return condition.getAsBoolean();
         });
+  }
+
+  /**
+   * Watches receive memory in the order of their registration. Each watch is confirmed before the
+   * next starts, because a later call can overtake one that started while the channel connected.
+   */
+  private List<Client<WatchRequest, WatchResponse>> watchesInOrder(int count) {
+    List<Client<WatchRequest, WatchResponse>> watches = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      watches.add(new Client<>(WatchGrpc.getWatchMethod(), WATCH));
+      watches.getLast().next();
+    }
+    return watches;
   }
 
   private Client<RangeRequest, RangeResponse> unreadRange() {
@@ -206,9 +220,7 @@ class CallMemoryTest {
     kv.rangeStream(ALL)
         .forEachRemaining(chunk -> streamed.addAll(chunk.getRangeResponse().getKvsList()));
     assertThat(streamed.equals(all)).isTrue();
-    var watches =
-        Stream.generate(() -> new Client<>(WatchGrpc.getWatchMethod(), WATCH)).limit(2).toList();
-    watches.forEach(Client::next);
+    var watches = watchesInOrder(2);
     TxnResponse deleted =
         kv.txn(
             TxnRequest.newBuilder()
@@ -224,9 +236,7 @@ class CallMemoryTest {
 
   private List<Client<WatchRequest, WatchResponse>> watchesWithUnreadEvents() {
     fill(1, VALUE);
-    var watches =
-        Stream.generate(() -> new Client<>(WatchGrpc.getWatchMethod(), WATCH)).limit(10).toList();
-    watches.forEach(Client::next);
+    var watches = watchesInOrder(10);
     fill(1, VALUE);
     Await.until("events wait", () -> buffers.denials() > 0);
     assertThat(buffers.excessBytes()).isZero();
