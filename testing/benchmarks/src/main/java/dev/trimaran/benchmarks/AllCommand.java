@@ -52,11 +52,10 @@ import picocli.CommandLine.Spec;
       "The main suites are up, kv, events, cache, embedded, raft and restart. The additional suites"
           + " are memory, expiry, events-bulk, cache-cluster, api and projections. Unless"
           + " --suites names them, the additional suites run one round, without the earlier release.",
-      "The suites idle, first-lock, locks, kv-operations, event-operations,"
-          + " api-lock (the lock of embedded members, from their start),"
-          + " spring, spring-server,"
-          + " test-cluster, kv-5 and cache-cluster-5 (five nodes), workers and events-postgres (the"
-          + " toolkit's log in PostgreSQL) run only if --suites names them."
+      "These suites run only if --suites names them: commands, kv-operations, event-operations,"
+          + " spring, spring-server, idle, first-lock, locks, api-lock (the lock of embedded members,"
+          + " from their start), test-cluster, kv-5 and cache-cluster-5 (five nodes), workers and"
+          + " events-postgres (the toolkit's log in PostgreSQL)."
     },
     footer = {
       "",
@@ -142,11 +141,7 @@ final class AllCommand implements Callable<Integer> {
           new Preset("first-lock", FirstLockCommand::new, "", "", ""),
           new Preset("commands", CommandsCommand::new, "", "--seconds=0.3", "--seconds=0.05"),
           new Preset(
-              "kv-operations",
-              KvOperationsCommand::new,
-              "",
-              "--seconds=0.7;--max-warm-up=45",
-              "--keys=10000"),
+              "kv-operations", KvOperationsCommand::new, "", "--seconds=0.7", "--keys=10000"),
           new Preset("idle", IdleCommand::new, "", "", "--rest=0;--window=1"),
           new Preset("locks", LocksCommand::new, "", "", ""),
           new Preset(
@@ -167,12 +162,7 @@ final class AllCommand implements Callable<Integer> {
               "--nodes=5;--copies=2;--pipeline=1;--first=0",
               "",
               ""),
-          new Preset(
-              "event-operations",
-              EventOperationsCommand::new,
-              "",
-              "--seconds=1;--max-warm-up=40",
-              ""),
+          new Preset("event-operations", EventOperationsCommand::new, "", "--seconds=0.7", ""),
           new Preset(
               "events-postgres",
               EventsCommand::new,
