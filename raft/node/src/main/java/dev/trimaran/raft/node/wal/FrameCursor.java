@@ -88,6 +88,12 @@ final class FrameCursor {
     }
   }
 
+  /** Returns the location of the current entry, which has the given index and block. */
+  KnownFrames.Frame frame(EntryBlock block, long index) {
+    var start = new EntryPosition(index, (int) position, (int) batchEnd);
+    return new KnownFrames.Frame(salt, block.start().offset(), start, length);
+  }
+
   /** Returns the size of the current entry's data. */
   int dataBytes() {
     return length - Layout.FRAME_HEADER_BYTES;

@@ -44,6 +44,7 @@ public final class KeptLogReader {
   private final KeptLog log;
   private final SegmentFiles files;
   private final ArrayBlockingQueue<byte[]> buffers = new ArrayBlockingQueue<>(MAX_POOLED_BUFFERS);
+  private final KnownFrames knownFrames = new KnownFrames();
   private volatile LongConsumer onDamage = segment -> {};
 
   public KeptLogReader(Disk disk, StorageIdentity identity, KeptLog log) {
@@ -221,13 +222,17 @@ public final class KeptLogReader {
       SegmentFiles.CachedSegment opened = open(location.number());
       EntryBlock cachedBlock = location.salt() == opened.salt() ? location.block() : null;
       EntryBlock block = cachedBlock == null ? files.block(opened, from) : cachedBlock;
+      boolean isSingle = page.maxEntries == 1;
+      KnownFrames.Frame known = isSingle ? knownFrames.find(opened.salt(), block, from) : null;
       FrameCursor frames = cursor;
       if (frames == null) {
-        frames = new FrameCursor(opened.file(), opened.salt(), buffer, readAheadBytes);
+        int bytes = known == null ? readAheadBytes : Math.min(known.length(), readAheadBytes);
+        frames = new FrameCursor(opened.file(), opened.salt(), buffer, bytes);
         cursor = frames;
       }
-      frames.seek(block.start());
-      for (long index = block.start().index(); index < from; index++) {
+      EntryPosition start = known == null ? block.start() : known.position();
+      frames.seek(start);
+      for (long index = start.index(); index < from; index++) {
         frames.next(index);
       }
       long end = Math.min(page.last, Math.min(location.last(), block.last()));
@@ -235,6 +240,9 @@ public final class KeptLogReader {
         frames.next(index);
         if (page.hasRoom(frames.dataBytes())) {
           page.add(frames.entry());
+          if (isSingle && known == null) {
+            knownFrames.add(frames.frame(block, index));
+          }
         }
       }
     }

@@ -125,6 +125,28 @@ class KeptLogTest {
   }
 
   @Test
+  void aRepeatedReadOfOneEntryReadsOnlyItsFrame() throws IOException {
+    LogFixture log = long20();
+    KeptLogReader reader = reader(log);
+    for (long index : List.of(7L, 1200L)) {
+      reader.read(index, index, 1, 1);
+      long before = log.disk.bytesRead();
+      requireSame(reader.read(index, index, 1, 1).getFirst(), wanted(index));
+      assertThat(log.disk.bytesRead() - before).isEqualTo(Layout.FRAME_HEADER_BYTES + 1000);
+    }
+  }
+
+  @Test
+  void aRepeatedReadOfAnOverwrittenEntryReturnsItsReplacement() throws IOException {
+    LogFixture log = LogFixture.keeping(new MemoryDisk(), 1);
+    write(log, LogFixture.entry(1, 1, 10), LogFixture.entry(2, 1, 10));
+    KeptLogReader reader = reader(log);
+    reader.read(2, 2, 1, 1);
+    write(log, LogFixture.entry(2, 2, 20));
+    requireSame(reader.read(2, 2, 1, 1).getFirst(), wanted(2));
+  }
+
+  @Test
   void aRestartReadsTheEndOfTheLogAndOfTheRestNoMoreThanHeadersAndSeals() throws IOException {
     MemoryDisk disk = long20().disk;
     long before = disk.bytesRead();
