@@ -169,6 +169,7 @@ final class EventEncoder {
     private long created = Long.MIN_VALUE;
     private byte[] kindFields = {};
     private byte[] createdField = {};
+    private int createdDigits;
 
     void prepare(RecordedEvent event) {
       if (streamField.length == 0 || !event.stream().equals(stream)) {
@@ -183,7 +184,15 @@ final class EventEncoder {
       }
       if (event.created() != created) {
         created = event.created();
-        createdField = entry("created", Long.toString(Ticks.ofMillis(created)));
+        byte[] digits = Long.toString(Ticks.ofMillis(created)).getBytes(UTF_8);
+        // Most events have their own time, and only the digits at the end of the field differ.
+        if (digits.length == createdDigits) {
+          System.arraycopy(
+              digits, 0, createdField, createdField.length - createdDigits, createdDigits);
+        } else {
+          createdField = entry("created", new String(digits, UTF_8));
+          createdDigits = digits.length;
+        }
       }
     }
 

@@ -4,6 +4,8 @@ import dev.trimaran.events.core.codec.StoredEvent;
 import dev.trimaran.events.core.filter.EventSelector;
 import dev.trimaran.events.core.index.EventLocation;
 import dev.trimaran.events.core.index.EventLocations;
+import dev.trimaran.events.core.index.SealedSegment;
+import dev.trimaran.events.core.index.Segment;
 import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.node.storage.EventIndex;
 import dev.trimaran.events.node.storage.IndexView;
@@ -145,12 +147,17 @@ final class EventFetcher {
     for (int i = from; i < to; i++) {
       long position = positions[i];
       if (cached == null || position < cached.first() || position >= cached.end()) {
+        Segment<IOException> segment = view.segmentAt(position);
+        // A sealed segment decodes a block from its start, but the open segment has random access.
+        long maxGap = segment instanceof SealedSegment ? MAX_LOCATIONS : MAX_GAP;
         int last = i;
-        while (last + 1 < to && positions[last + 1] - position < MAX_LOCATIONS) {
+        while (last + 1 < to
+            && positions[last + 1] - position < MAX_LOCATIONS
+            && positions[last + 1] - positions[last] <= maxGap) {
           last++;
         }
         int count = Math.clamp(positions[last] - position + 1, 1, MAX_LOCATIONS);
-        cached = view.segmentAt(position).locations(position, count);
+        cached = segment.locations(position, count);
       }
       found[i - from] = cached.at(position);
     }
