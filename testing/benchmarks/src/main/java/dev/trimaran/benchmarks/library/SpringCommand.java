@@ -29,9 +29,7 @@ public final class SpringCommand extends SpringSuiteCommand {
           jarVersion(CAFFEINE),
           _ ->
               List.of(
-                  "-Dbench.cache-manager=CaffeineCacheManager",
-                  "-Dspring.cache.type=caffeine",
-                  "-Dspring.cache.caffeine.spec=maximumSize=10000"));
+                  "-Dbench.cache-manager=CaffeineCacheManager", "-Dspring.cache.type=caffeine"));
     }
     return application(
         name,

@@ -1,5 +1,6 @@
 package dev.trimaran.benchmarks.competitors;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
 import java.io.Serializable;
 import java.math.BigDecimal;
 import java.time.LocalDate;
@@ -15,6 +16,7 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Configuration;
 
@@ -77,6 +79,10 @@ public final class SpringCaches implements Function<String, IntPredicate> {
     String expected = System.getProperty("bench.cache-manager");
     if (!caches.getClass().getSimpleName().equals(expected)) {
       throw new IllegalStateException("Spring selected " + caches + " instead of " + expected);
+    }
+    if (caches instanceof CaffeineCacheManager caffeine) {
+      // Waking a pool thread for the cache's maintenance would cost more than the calls themselves.
+      caffeine.setCaffeine(Caffeine.newBuilder().maximumSize(10_000).executor(Runnable::run));
     }
   }
 
