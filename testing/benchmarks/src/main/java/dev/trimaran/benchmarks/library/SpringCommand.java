@@ -3,6 +3,7 @@ package dev.trimaran.benchmarks.library;
 import dev.trimaran.benchmarks.harness.Contender;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 
 /** {@code trimaran bench spring}. */
@@ -28,13 +29,21 @@ public final class SpringCommand extends SpringSuiteCommand {
           name,
           jarVersion(CAFFEINE),
           _ ->
-              List.of(
+              withFixedHeap(
                   "-Dbench.cache-manager=CaffeineCacheManager", "-Dspring.cache.type=caffeine"));
     }
     return application(
         name,
         launcher(name).version(),
-        _ -> List.of("-Dbench.cache-manager=TrimaranCaches", "-Dtrimaran.cache.max-size=32MB"));
+        _ ->
+            withFixedHeap(
+                "-Dbench.cache-manager=TrimaranCaches", "-Dtrimaran.cache.max-size=32MB"));
+  }
+
+  /** The misses would enlarge the heap, and the hits would then pay for its page faults. */
+  private static List<String> withFixedHeap(String... flags) {
+    return Stream.concat(Stream.of("-Xms512m", "-Xmx512m", "-XX:+AlwaysPreTouch"), Stream.of(flags))
+        .toList();
   }
 
   @Override

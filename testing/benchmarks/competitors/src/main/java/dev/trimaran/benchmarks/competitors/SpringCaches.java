@@ -81,7 +81,7 @@ public final class SpringCaches implements Function<String, IntPredicate> {
       throw new IllegalStateException("Spring selected " + caches + " instead of " + expected);
     }
     if (caches instanceof CaffeineCacheManager caffeine) {
-      // Waking a pool thread for the cache's maintenance would cost more than the calls themselves.
+      // Like the local cache, Caffeine evicts on the calling thread.
       caffeine.setCaffeine(Caffeine.newBuilder().maximumSize(10_000).executor(Runnable::run));
     }
   }
