@@ -68,6 +68,34 @@
 
   <build>
     <plugins>
+      <!-- This jar redistributes libraries, and some of their jars lack the license text. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>library-licenses</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.outputDirectory}/META-INF/licenses</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>../distribution/licenses</directory>
+                  <includes>
+                    <include>README</include>
+                    <include>MIT.txt</include>
+                    <include>protobuf.txt</include>
+                    <include>re2j.txt</include>
+                  </includes>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Compressing the nested jars again would save 8%, and every JVM would inflate them all. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
