@@ -100,7 +100,7 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
-      <!-- The etcd and KurrentDB protocols. This is the latest version whose code generator could be downloaded. -->
+      <!-- The etcd and KurrentDB protocols. The code generator must have the same version. -->
       <dependency>
         <groupId>io.grpc</groupId>
         <artifactId>grpc-bom</artifactId>
@@ -346,7 +346,7 @@
         <artifactId>jetcd-core</artifactId>
         <version>0.8.7</version>
       </dependency>
-      <!-- Tests: KurrentDB's Java client. This is the latest version that could be downloaded. -->
+      <!-- Tests: KurrentDB's Java client -->
       <dependency>
         <groupId>io.kurrent</groupId>
         <artifactId>kurrentdb-client</artifactId>
@@ -438,7 +438,7 @@
         <artifactId>spring-integration-redis</artifactId>
         <version>7.2.0</version>
       </dependency>
-      <!-- Tests: rate limits stored in Redis. This is the latest version that could be downloaded. -->
+      <!-- Tests: rate limits stored in Redis -->
       <dependency>
         <groupId>com.bucket4j</groupId>
         <artifactId>bucket4j_jdk17-lettuce</artifactId>
