@@ -5,6 +5,8 @@ import static dev.trimaran.benchmarks.report.Phase.WARM;
 import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -62,6 +64,18 @@ record PageTables(Results results) {
               "append 1 event, 64 clients",
               WARM));
 
+  private record SystemSuites(String name, List<String> suites) {}
+
+  private static final List<SystemSuites> SYSTEMS =
+      List.of(
+          new SystemSuites("the key-value store", List.of("kv", "kv-5", "kv-operations")),
+          new SystemSuites("the cache server", List.of("cache", "cache-cluster", "commands")),
+          new SystemSuites("the embedded cache", List.of("embedded")),
+          new SystemSuites("Spring's caches", List.of("spring", "spring-server")),
+          new SystemSuites(
+              "the event store", List.of("events", "event-operations", "events-postgres")),
+          new SystemSuites("the Java API", List.of("api", "api-lock")));
+
   private record Column(String title, Function<Comparison, String> cell) {}
 
   /** Replaces each block of a page. A block names a suite, "headlines", "machine" or "alone". */
@@ -100,18 +114,46 @@ record PageTables(Results results) {
               .filter(each -> each.label().equals(headline.row()))
               .findFirst()
               .orElseThrow();
-      Spread ratio = requireNonNull(first.ratios().get(headline.phase()));
-      boolean isUnclear = ratio.min() <= 1 && ratio.max() >= 1;
-      out.append(
-          line(
-              List.of(
-                  headline.title(),
-                  headline.phase() == WARM ? "Warm" : headline.phase().label(suite.firstSeconds()),
-                  product(suite, first.baseline()),
-                  suite.ratioText(first, headline.phase())
-                      + (isUnclear ? ", no clear difference" : ""))));
+      out.append(headline(headline.title(), suite, first, headline.phase()));
     }
+    SYSTEMS.forEach(system -> out.append(worstRow(system)));
     return out.toString();
+  }
+
+  /** Returns the headline of the warm throughput that has the lowest ratio in a system's suites. */
+  private String worstRow(SystemSuites system) {
+    record Candidate(SuiteResult suite, Comparison row, double ratio) {}
+    List<Candidate> candidates = new ArrayList<>();
+    for (String name : system.suites()) {
+      SuiteResult suite = suite(name);
+      for (Comparison row : suite.comparisons()) {
+        Spread warm = row.ratios().get(WARM);
+        if (warm != null && row.metric() == Metric.PER_SECOND && !isRepeated(suite, row)) {
+          candidates.add(new Candidate(suite, row, warm.median()));
+        }
+      }
+    }
+    Candidate worst = Collections.min(candidates, Comparator.comparingDouble(Candidate::ratio));
+    String title = "Worst for " + system.name() + ": " + worst.row().label();
+    return headline(title, worst.suite(), worst.row(), WARM);
+  }
+
+  private static String headline(String title, SuiteResult suite, Comparison row, Phase phase) {
+    Spread ratio = requireNonNull(row.ratios().get(phase));
+    boolean isUnclear = ratio.min() <= 1 && ratio.max() >= 1;
+    return line(
+        List.of(
+            title,
+            phase == WARM ? "Warm" : phase.label(suite.firstSeconds()),
+            product(suite, row.baseline()),
+            suite.ratioText(row, phase)
+                + (ratio.count() == 1 ? ", 1 pair" : "")
+                + (isUnclear ? ", no clear difference" : "")));
+  }
+
+  /** The page has one figure for each workload, and "api-lock" measures this one for longer. */
+  private static boolean isRepeated(SuiteResult suite, Comparison row) {
+    return suite.name().equals("api") && row.row().equals(LOCK);
   }
 
   /** Returns the absolute results of the suites in which only Trimaran ran. */
@@ -195,10 +237,14 @@ record PageTables(Results results) {
   private static List<Comparison> comparisons(SuiteResult suite, String program, String baseline) {
     return suite.comparisons().stream()
         .filter(each -> each.program().equals(program) && each.baseline().equals(baseline))
+        .filter(each -> !isRepeated(suite, each))
         .toList();
   }
 
   private static String product(SuiteResult suite, String program) {
+    if (program.equals("trimaran-grpc")) {
+      return "Trimaran over gRPC";
+    }
     Matcher version = VERSION.matcher(suite.programs().getOrDefault(program, ""));
     return version.find()
         ? PRODUCTS.getOrDefault(program, program) + " " + version.group()
