@@ -222,7 +222,8 @@ public final class KeptLogReader {
       SegmentFiles.CachedSegment opened = open(location.number());
       EntryBlock cachedBlock = location.salt() == opened.salt() ? location.block() : null;
       EntryBlock block = cachedBlock == null ? files.block(opened, from) : cachedBlock;
-      boolean isSingle = page.maxEntries == 1;
+      // This excludes readSealed: a repair must find every entry that a scan cannot reach.
+      boolean isSingle = readAheadBytes == SINGLE_ENTRY_BYTES;
       KnownFrames.Frame known = isSingle ? knownFrames.find(opened.salt(), block, from) : null;
       FrameCursor frames = cursor;
       if (frames == null) {

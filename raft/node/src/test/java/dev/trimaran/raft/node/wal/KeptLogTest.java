@@ -137,6 +137,19 @@ class KeptLogTest {
   }
 
   @Test
+  void aRepairTreatsAKnownEntryBehindADamagedHeaderAsUnreadable() throws IOException {
+    LogFixture log = long20();
+    KeptLogReader reader = reader(log);
+    reader.read(7, 7, 1, 1);
+    byte[] segment = log.disk.bytes(Layout.path(1));
+    int firstFrame = reader.files().block(reader.files().acquire(1), 1).start().offset();
+    segment[firstFrame + Layout.FRAME_INDEX_OFFSET] ^= 1;
+    log.disk.bytes(Layout.path(1), segment);
+    assertThatThrownBy(() -> reader.readSealed(1, 7, 7, 1, 1))
+        .isInstanceOf(DamagedFileException.class);
+  }
+
+  @Test
   void aRepeatedReadOfAnOverwrittenEntryReturnsItsReplacement() throws IOException {
     LogFixture log = LogFixture.keeping(new MemoryDisk(), 1);
     write(log, LogFixture.entry(1, 1, 10), LogFixture.entry(2, 1, 10));
