@@ -92,6 +92,7 @@
       {/each}
     </ol>
     <p id="stream-sentence">{sentence}</p>
+    <p class="faint">Only your application can compute a state from events, so the dashboard shows a state only for snapshots.</p>
     {#if !step.isSearchComplete && !step.snapshots.length}
       <p class="faint">No snapshot of this stream was found, but the store has too many snapshots to search them all.</p>
     {/if}
