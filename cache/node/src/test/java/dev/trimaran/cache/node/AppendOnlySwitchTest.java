@@ -63,7 +63,7 @@ final class AppendOnlySwitchTest {
     }
   }
 
-  /** What a crash at this moment would leave, if all that was written has reached the disk. */
+  /** The files that a crash would leave now, assuming that all writes have reached the disk. */
   private Path crash(String name) throws IOException {
     Path copy = Files.createDirectory(directory.resolveSibling(directory.getFileName() + name));
     try (Stream<Path> files = Files.list(directory)) {
@@ -75,7 +75,7 @@ final class AppendOnlySwitchTest {
   }
 
   @Test
-  void whatWasThereAndWhatIsAcknowledgedSurvives() throws IOException {
+  void enablingTheLogPersistsExistingKeysAndLaterWrites() throws IOException {
     Path after;
     try (Running cache = Running.on(directory, false)) {
       assertThat(cache.ask("SET before 1")).isEqualTo("+OK");
@@ -96,7 +96,7 @@ final class AppendOnlySwitchTest {
 
   /** As {@code cat requests | nc} does it. */
   @Test
-  void whoSendsAllAndListensIsAnsweredThoughAllIsForcedToDisk() throws IOException {
+  void aHalfClosedPipelineIsAnsweredWhenEveryWriteIsSynced() throws IOException {
     String request = "INCR n\r\n";
     int requests = 3000;
     try (Running cache = Running.on(directory, true);
@@ -110,7 +110,7 @@ final class AppendOnlySwitchTest {
   }
 
   @Test
-  void theSwitchIsAnsweredInItsTurn() throws IOException {
+  void enablingTheLogInAPipelinePreservesReplyOrder() throws IOException {
     try (Running cache = Running.on(directory, false)) {
       StringBuilder lines = new StringBuilder();
       for (int i = 0; i < 20_000; i++) {
@@ -138,7 +138,7 @@ final class AppendOnlySwitchTest {
   }
 
   @Test
-  void turnedOffItKeepsTheStateOfThen() throws IOException {
+  void disablingTheLogKeepsTheDataLoggedSoFar() throws IOException {
     try (Running cache = Running.on(directory, true)) {
       cache.ask("SET k logged");
       assertThat(cache.ask("CONFIG SET appendonly no")).isEqualTo("+OK");

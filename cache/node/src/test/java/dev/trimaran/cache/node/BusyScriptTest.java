@@ -86,7 +86,7 @@ final class BusyScriptTest {
   }
 
   @Test
-  void aFunctionInATransactionIsKilledAndTheTransactionGoesOn() throws IOException {
+  void aTransactionContinuesAfterItsFunctionIsKilled() throws IOException {
     try (RunningCache cache = RunningCache.start();
         PlainClient running = impatient(cache);
         PlainClient other = new PlainClient(cache.address())) {
@@ -103,7 +103,7 @@ final class BusyScriptTest {
   }
 
   @Test
-  void theClientOfABusyScriptMayGo() throws IOException {
+  void aBusyScriptCanBeKilledAfterItsClientDisconnects() throws IOException {
     try (RunningCache cache = RunningCache.start();
         PlainClient other = impatient(cache)) {
       try (PlainClient running = new PlainClient(cache.address())) {
@@ -117,7 +117,7 @@ final class BusyScriptTest {
   }
 
   @Test
-  void timeStandsStillAndNoKeyExpiresWithinAScript() throws IOException {
+  void keysDoNotExpireDuringAScript() throws IOException {
     String script =
         "redis.call('set', 'k', 1, 'px', 1) local began = redis.call('time') "
             + "repeat local now = redis.call('time') "
@@ -135,7 +135,7 @@ final class BusyScriptTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void theEndOfTheProcessDropsAllThatAScriptHasWritten(boolean byCommand, @TempDir Path directory)
+  void shutdownDiscardsTheWritesOfAnUnfinishedScript(boolean byCommand, @TempDir Path directory)
       throws IOException {
     try (FileDisk disk = FileDisk.open(directory, "test");
         RunningCache cache = RunningCache.start(disk, LOGGED);

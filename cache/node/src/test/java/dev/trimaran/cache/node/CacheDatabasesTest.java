@@ -33,7 +33,7 @@ final class CacheDatabasesTest {
   }
 
   @Test
-  void whatIsLoadedWhileItsDatabaseIsClearedIsNotStored() throws IOException {
+  void clearingADatabaseDiscardsOnlyItsOwnPendingLoads() throws IOException {
     try (Cache<String, String> texts = Cache.start(settings)) {
       Cache<String, String> others = texts.database(1, Codec.strings(), Codec.strings());
       others.getOrLoad(
@@ -54,7 +54,7 @@ final class CacheDatabasesTest {
   }
 
   @Test
-  void eachDatabaseHasItsOwnListenersAndTheFirstEndsAll() throws Exception {
+  void listenersArePerDatabaseAndClosingDatabaseZeroClosesTheCache() throws Exception {
     BlockingQueue<CacheEvent<?, ?>> heard = new LinkedBlockingQueue<>();
     Cache<String, String> first = Cache.start(settings);
     Cache<String, String> second = first.database(1, Codec.strings(), Codec.strings());
@@ -71,7 +71,7 @@ final class CacheDatabasesTest {
   }
 
   @Test
-  void aDatabaseThatIsNotThereIsRefused() throws IOException {
+  void anInvalidDatabaseNumberIsRejected() throws IOException {
     try (Cache<String, String> cache = Cache.start(settings)) {
       for (int number : new int[] {-1, 0, 3}) {
         assertThatThrownBy(() -> cache.database(number, Codec.strings(), Codec.strings()))
@@ -82,7 +82,7 @@ final class CacheDatabasesTest {
   }
 
   @Test
-  void whatTheCacheHasDoneIsCounted() throws IOException {
+  void statisticsReportHitsMissesKeysAndMemory() throws IOException {
     try (Cache<String, String> cache = Cache.start(settings.withMaxBytes(1 << 20))) {
       cache.put("k", "v");
       cache.get("k");

@@ -34,7 +34,7 @@ final class CacheInJavaTest {
   }
 
   @Test
-  void texts() throws IOException {
+  void theStringExampleStoresLoadsAndComputesValues() throws IOException {
     try (Cache<String, String> cache = Cache.start(CacheSettings.ofStrings().withPort(0))) {
       cache.put("greeting", "hello", Duration.ofMinutes(5));
       String answer = cache.getOrLoad("answer", Duration.ofHours(1), key -> expensive(key));
@@ -47,7 +47,7 @@ final class CacheInJavaTest {
   }
 
   @Test
-  void disk(@TempDir Path directory) throws IOException {
+  void thePersistenceExampleSurvivesARestart(@TempDir Path directory) throws IOException {
     Durability durability = new Durability(true, SyncPolicy.ALWAYS, List.of());
     try (FileDisk disk = FileDisk.open(directory, "sessions");
         Cache<String, String> cache =
@@ -62,7 +62,7 @@ final class CacheInJavaTest {
   }
 
   @Test
-  void events() throws IOException {
+  void theListenerExampleMaintainsAnIndex() throws IOException {
     CacheSettings<Long, byte[]> settings =
         CacheSettings.of(Codec.integers(), Codec.bytes()).withMaxBytes(64L << 20);
     try (Cache<Long, byte[]> images = Cache.start(settings)) {
@@ -83,7 +83,7 @@ final class CacheInJavaTest {
   }
 
   @Test
-  void theLinesOfThePageStandHere() throws IOException {
+  void theManualsExamplesMatchThisFile() throws IOException {
     List<String> here = Files.readAllLines(SELF).stream().map(String::strip).toList();
     List<String> shown = new ArrayList<>();
     boolean java = false;

@@ -25,7 +25,7 @@ final class CacheListenTest {
   }
 
   @Test
-  void changesAreToldInTheirOrder() throws Exception {
+  void listenersReceiveChangesInOrder() throws Exception {
     try (var fixture = new EmbeddedFixture(CacheSettings.ofStrings())) {
       Cache<String, String> cache = fixture.cache;
       long expiredMs = fixture.nowMs + 1_000;
@@ -72,7 +72,7 @@ final class CacheListenTest {
   }
 
   @Test
-  void whatASlowListenerMissesIsCounted() throws Exception {
+  void eventsThatASlowListenerMissesAreCounted() throws Exception {
     CountDownLatch go = new CountDownLatch(1);
     try (Cache<String, String> cache = Cache.start(CacheSettings.ofStrings().withEventQueue(10))) {
       CountDownLatch begun = new CountDownLatch(1);
@@ -98,7 +98,7 @@ final class CacheListenTest {
 
   @Test
   @Tag("slow")
-  void evictionsAreTold() throws IOException {
+  void listenersAreNotifiedOfEvictions() throws IOException {
     List<CacheEvent<String, byte[]>> evicted = Collections.synchronizedList(new ArrayList<>());
     CacheSettings<String, byte[]> settings =
         CacheSettings.of(Codec.strings(), Codec.bytes()).withMaxBytes(4L << 20);

@@ -104,7 +104,7 @@ final class CacheLoadTest {
 
   /** A program that forgets to close its cache ends all the same. */
   @Test
-  void noThreadOfItKeepsTheProcess() throws IOException {
+  void allCacheThreadsAreDaemonThreads() throws IOException {
     Set<Thread> before = Thread.getAllStackTraces().keySet();
     try (Cache<String, String> cache = Cache.start(CacheSettings.ofStrings().withPort(0))) {
       cache.put("k", "v");
@@ -119,7 +119,7 @@ final class CacheLoadTest {
 
   /** A loader may use the cache for whatever does not lead back to it. */
   @Test
-  void aLoaderMayLoadOthers() throws Exception {
+  void aLoaderMayLoadOtherKeys() throws Exception {
     try (Cache<Long, String> cache = circular()) {
       assertThat(cache.getOrLoad(30L, key -> sum(cache, key))).isEqualTo("465");
       assertThat(cache.size()).isEqualTo(31);
@@ -137,7 +137,7 @@ final class CacheLoadTest {
   }
 
   @Test
-  void aThreadWaitsForAClientThatLoads() throws Exception {
+  void getOrLoadWaitsForARemoteClientThatHoldsTheLease() throws Exception {
     try (Cache<String, String> cache = Cache.start(CacheSettings.ofStrings().withPort(0));
         Line client = Line.to(cache.address().orElseThrow());
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -160,7 +160,7 @@ final class CacheLoadTest {
   }
 
   @Test
-  void whatIsRemovedWhileItIsLoadedIsNotStored() throws Exception {
+  void removingAKeyDiscardsItsPendingLoad() throws Exception {
     try (Cache<String, String> cache = Cache.start(CacheSettings.ofStrings());
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       CountDownLatch loading = new CountDownLatch(1);
@@ -188,7 +188,7 @@ final class CacheLoadTest {
   }
 
   @Test
-  void closingEndsTheWaiting() throws Exception {
+  void closingTheCacheFailsWaitingLoads() throws Exception {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       Cache<String, String> cache = Cache.start(CacheSettings.ofStrings().withPort(0));
       Future<String> waiting;
@@ -219,7 +219,7 @@ final class CacheLoadTest {
   }
 
   @Test
-  void aStaleValueIsToldAndLoadedAnewOnce(@TempDir Path directory) throws Exception {
+  void aStaleValueIsServedWhileASingleRefreshRuns(@TempDir Path directory) throws Exception {
     Durability always = new Durability(true, SyncPolicy.ALWAYS, List.of());
     Duration life = Duration.ofMinutes(1);
     Duration fresh = Duration.ofMillis(300);
@@ -237,7 +237,7 @@ final class CacheLoadTest {
                   }))
           .isEqualTo("v");
     }
-    // What is on disk says when it becomes stale, too.
+    // The time at which a value becomes stale is also persisted.
     try (FileDisk disk = FileDisk.open(directory, "test-cache");
         Cache<String, String> cache =
             Cache.start(CacheSettings.ofStrings().withDisk(disk, always))) {
@@ -301,7 +301,7 @@ final class CacheLoadTest {
   }
 
   @Test
-  void severalKeysAtOnce() throws IOException {
+  void bulkOperationsReadAndWriteSeveralKeys() throws IOException {
     CacheSettings<Long, String> settings = CacheSettings.of(Codec.integers(), Codec.strings());
     try (Cache<Long, String> cache = Cache.start(settings)) {
       assertThat(cache.getAll(List.of())).isEmpty();
@@ -317,7 +317,7 @@ final class CacheLoadTest {
   }
 
   @Test
-  void timesToLive() throws IOException {
+  void writesAndLoadsApplyAndValidateTtls() throws IOException {
     try (Cache<String, Long> cache =
         Cache.start(CacheSettings.of(Codec.strings(), Codec.integers()))) {
       assertThat(cache.putIfAbsent("n", 1L)).isTrue();

@@ -17,7 +17,7 @@ import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a cache that stops leaves behind, by {@code SHUTDOWN} and without it. */
+/** Tests which data a cache persists when it stops, with and without {@code SHUTDOWN}. */
 final class CacheShutdownTest {
 
   private static final Durability SAVED =
@@ -27,7 +27,7 @@ final class CacheShutdownTest {
 
   @TempDir Path directory;
 
-  /** What a client does; the cache is closed afterwards. */
+  /** A client's actions, after which the cache is closed. */
   private interface Visit {
     void by(PlainClient client, RunningCache cache) throws IOException;
   }
@@ -47,13 +47,13 @@ final class CacheShutdownTest {
   }
 
   @Test
-  void aStopLosesNothingThatIsToBeSaved() throws IOException {
+  void aCleanStopSavesASnapshotWhenSavePointsAreSet() throws IOException {
     live(SAVED, (client, cache) -> client.ask("SET key value"));
     live(SAVED, (client, cache) -> assertThat(client.text("GET key")).isEqualTo("value"));
   }
 
   @Test
-  void whatChangedDuringASnapshotFollows() throws IOException {
+  void shutdownSavesWritesMadeDuringABackgroundSave() throws IOException {
     live(
         SAVED,
         (client, cache) -> {
@@ -74,7 +74,7 @@ final class CacheShutdownTest {
   }
 
   @Test
-  void withoutSavePointsItIsSavedIfThatIsAskedFor() throws IOException {
+  void withoutSavePointsShutdownSavesOnlyOnRequest() throws IOException {
     live(
         Durability.NONE,
         (client, cache) -> {
@@ -92,7 +92,7 @@ final class CacheShutdownTest {
   }
 
   @Test
-  void changesMayBeGivenUp() throws IOException {
+  void shutdownNosaveDiscardsUnsavedWrites() throws IOException {
     live(
         SAVED,
         (client, cache) -> {
@@ -103,7 +103,7 @@ final class CacheShutdownTest {
   }
 
   @Test
-  void whoCannotSaveDoesNotEndUnlessForced() throws IOException {
+  void aFailedSaveAbortsShutdownWithoutTheForceOption() throws IOException {
     live(
         SAVED,
         (client, cache) -> {
@@ -119,7 +119,7 @@ final class CacheShutdownTest {
   }
 
   @Test
-  void whatCannotBeMeantIsRefused() throws IOException {
+  void invalidShutdownOptionsAreRejected() throws IOException {
     live(
         SAVED,
         (client, cache) -> {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class CacheTest {
 
   @Test
-  void valuesComeAndGo() throws IOException {
+  void putsGetsRemovesAndClearsValues() throws IOException {
     try (Cache<String, String> cache = Cache.start(CacheSettings.ofStrings())) {
       assertThat(cache.get("k")).isEmpty();
       cache.put("k", "vä", Duration.ofMinutes(5));
@@ -44,7 +44,7 @@ final class CacheTest {
   }
 
   @Test
-  void oneLoadServesAllThatMiss() throws Exception {
+  void concurrentMissesShareOneLoad() throws Exception {
     try (Cache<String, String> cache = Cache.start(CacheSettings.ofStrings());
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       AtomicInteger loads = new AtomicInteger();
@@ -85,7 +85,7 @@ final class CacheTest {
   }
 
   @Test
-  void noChangeIsLost() throws Exception {
+  void concurrentComputeCallsLoseNoUpdates() throws Exception {
     try (Cache<String, String> cache = Cache.start(CacheSettings.ofStrings());
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       List<Future<?>> all = new ArrayList<>();
@@ -105,7 +105,7 @@ final class CacheTest {
   }
 
   @Test
-  void aPortServesTheSameData() throws IOException {
+  void theRespPortServesTheEmbeddedCachesData() throws IOException {
     try (Cache<String, String> cache = Cache.start(CacheSettings.ofStrings().withPort(0))) {
       cache.put("k", "v");
       InetSocketAddress address = cache.address().orElseThrow();
@@ -117,7 +117,7 @@ final class CacheTest {
   }
 
   @Test
-  void aDiskKeepsIt(@TempDir Path directory) throws IOException {
+  void persistedKeysSurviveRestarts(@TempDir Path directory) throws IOException {
     Durability always = new Durability(true, SyncPolicy.ALWAYS, List.of());
     for (int life = 0; life < 3; life++) {
       try (FileDisk disk = FileDisk.open(directory, "test-cache");
@@ -131,7 +131,7 @@ final class CacheTest {
 
   @Test
   @Tag("slow")
-  void aLimitHolds() throws IOException {
+  void theMemoryLimitCausesEviction() throws IOException {
     try (Cache<String, byte[]> cache =
         Cache.start(
             CacheSettings.of(Codec.strings(), Codec.bytes()).withMaxBytes(8L * 1024 * 1024))) {

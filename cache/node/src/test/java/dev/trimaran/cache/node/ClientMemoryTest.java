@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What all clients hold together has a limit: who holds most is disconnected. */
+/** When total client memory exceeds its limit, the largest client is disconnected. */
 final class ClientMemoryTest {
 
   private static final int VALUE = 16 << 20;
@@ -55,7 +55,7 @@ final class ClientMemoryTest {
   }
 
   @Test
-  void whoHoldsMostGoesAndTheOthersStay() throws IOException {
+  void onlyTheClientThatUsesTheMostMemoryIsEvicted() throws IOException {
     limit("maxmemory-clients", "4mb");
     slow.send("GET k");
     Await.until("the client is evicted", () -> !isSlowThere());
@@ -63,7 +63,7 @@ final class ClientMemoryTest {
   }
 
   @Test
-  void theLimitMayBeAPartOfTheWhole() throws IOException {
+  void theClientMemoryLimitMayBeAPercentageOfMaxmemory() throws IOException {
     limit("maxmemory", "100mb");
     limit("maxmemory-clients", "5%");
     slow.send("GET k");
@@ -72,7 +72,7 @@ final class ClientMemoryTest {
   }
 
   @Test
-  void whatWaitsInATransactionCounts() throws IOException {
+  void queuedTransactionCommandsCountAsClientMemory() throws IOException {
     limit("maxmemory-clients", "4mb");
     assertThat(slow.ask("MULTI")).isEqualTo("+OK");
     String request = "SET key " + "x".repeat(50_000);
@@ -92,7 +92,7 @@ final class ClientMemoryTest {
   }
 
   @Test
-  void whoIsSparedNeitherGoesNorCounts() throws IOException {
+  void aNoEvictClientIsExemptFromTheClientMemoryLimit() throws IOException {
     assertThat(slow.ask("CLIENT NO-EVICT ON")).isEqualTo("+OK");
     slow.send("GET k");
     limit("maxmemory-clients", "4mb");
@@ -103,7 +103,7 @@ final class ClientMemoryTest {
   }
 
   @Test
-  void theLimitIsToldAsRedisTellsIt() throws IOException {
+  void invalidLimitsAreRejectedWithRedisErrorMessages() throws IOException {
     for (String refused : new String[] {"101%", "5x", "x%", "-1", "5.5%"}) {
       assertThat(other.ask("CONFIG SET maxmemory-clients " + refused))
           .startsWith("-ERR CONFIG SET failed (possibly related to argument 'maxmemory-clients')")

@@ -35,7 +35,8 @@ final class HeapTest {
     "0, HSET h%d field %s, 500",
     "0, APPEND text %s%d, 50000",
   })
-  void whatTheHeapHasNoRoomForIsRefused(long limit, String request, int size) throws IOException {
+  void writesThatExceedTheHeapAreRejectedWithOom(long limit, String request, int size)
+      throws IOException {
     String value = "x".repeat(size);
     try (RunningCache node = start(limit, "noeviction");
         PlainClient client = new PlainClient(node.address())) {
@@ -62,7 +63,7 @@ final class HeapTest {
   }
 
   @Test
-  void aPolicyOfEvictionMakesRoom() throws IOException {
+  void anEvictionPolicyKeepsWritesWithinTheHeap() throws IOException {
     String value = "x".repeat(50_000);
     try (RunningCache node = start(0, "allkeys-lru");
         PlainClient client = new PlainClient(node.address())) {
@@ -74,7 +75,7 @@ final class HeapTest {
   }
 
   @Test
-  void requestsThatNeverEndLeaveRoomToOthers() throws IOException {
+  void incompleteRequestsCannotExhaustTheHeap() throws IOException {
     List<PlainClient> greedy = new ArrayList<>();
     try (RunningCache node = start(0, "noeviction");
         PlainClient client = new PlainClient(node.address())) {
@@ -108,7 +109,7 @@ final class HeapTest {
   }
 
   @Test
-  void transactionsThatAreOnlyBegunLeaveRoomToOthers() throws IOException {
+  void openTransactionsCannotExhaustTheHeap() throws IOException {
     String request = bulks("SET k " + "x".repeat(1_000_000));
     List<PlainClient> greedy = new ArrayList<>();
     try (RunningCache node = start(0, "noeviction");
@@ -139,7 +140,7 @@ final class HeapTest {
   }
 
   @Test
-  void aValueThatIsTooLongIsRefusedBeforeItIsSent() throws IOException {
+  void anOversizedValueIsRejectedByItsDeclaredLength() throws IOException {
     try (RunningCache node = start(0, "noeviction");
         PlainClient client = new PlainClient(node.address())) {
       assertThat(client.ask("*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$30000000"))

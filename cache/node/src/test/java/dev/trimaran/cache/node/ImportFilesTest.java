@@ -178,7 +178,7 @@ final class ImportFilesTest {
   }
 
   @Test
-  void aNewerFormatIsNotCalledDamaged() throws IOException {
+  void aNewerFormatIsNotReportedAsCorrupt() throws IOException {
     Files.writeString(directory.resolve(DUMP), "REDIS0042(");
     assertRejected("unsupported type 40 of RDB version 42");
     // Redis has a type with this code, but Valkey's would be another one.

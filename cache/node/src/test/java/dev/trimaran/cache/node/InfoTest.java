@@ -50,7 +50,7 @@ final class InfoTest {
 
   /** {@code INFO} has every field of Redis, or the page of differences has the reason. */
   @Test
-  void everyFieldOfRedisIsToldOrExplained() throws IOException {
+  void everyRedisInfoFieldIsReportedOrDocumentedAsAbsent() throws IOException {
     Durability logged = new Durability(true, SyncPolicy.EVERYSEC, List.of());
     try (FileDisk disk = disk();
         RunningCache cache = RunningCache.start(disk, logged);
@@ -72,7 +72,7 @@ final class InfoTest {
   }
 
   @Test
-  void theSocketsAreCounted() throws IOException {
+  void reportsNetworkAndClientStatistics() throws IOException {
     try (RunningCache cache = RunningCache.start();
         PlainClient client = new PlainClient(cache.address())) {
       client.ask("CONFIG RESETSTAT");
@@ -101,7 +101,7 @@ final class InfoTest {
   }
 
   @Test
-  void theMemoryIsThatOfTheProcess() throws IOException {
+  void reportsProcessMemoryAndCpuTime() throws IOException {
     try (RunningCache cache = RunningCache.start();
         PlainClient client = new PlainClient(cache.address())) {
       client.ask("SETRANGE k 9999999 x");
@@ -121,7 +121,7 @@ final class InfoTest {
   }
 
   @Test
-  void theFilesAreCounted() throws IOException {
+  void reportsPersistenceStatistics() throws IOException {
     Durability logged = new Durability(true, SyncPolicy.ALWAYS, List.of());
     try (FileDisk disk = disk();
         RunningCache cache = RunningCache.start(disk, logged);
@@ -158,7 +158,7 @@ final class InfoTest {
   }
 
   @Test
-  void thePercentilesAreThoseThatWereAskedFor() throws IOException {
+  void reportsTheConfiguredLatencyPercentiles() throws IOException {
     try (RunningCache cache = RunningCache.start();
         PlainClient client = new PlainClient(cache.address())) {
       client.ask("PING");

@@ -28,7 +28,7 @@ final class LeaseSocketsTest {
 
   @Test
   @Tag("slow")
-  void oneOfAThousandLoads() throws Exception {
+  void onlyOneOfAThousandClientsLoadsAMissingKey() throws Exception {
     try (Cache<String, String> cache = Cache.start(CacheSettings.ofStrings().withPort(0));
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       InetSocketAddress address = cache.address().orElseThrow();

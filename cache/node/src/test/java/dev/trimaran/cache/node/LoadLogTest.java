@@ -44,7 +44,7 @@ final class LoadLogTest {
   }
 
   @Test
-  void allIsAsItWas() throws IOException {
+  void reloadingTheLogPreservesKeysAndBlockedClients() throws IOException {
     try (FileDisk disk = FileDisk.open(directory, "test-cache");
         RunningCache node = start(disk, true);
         PlainClient client = new PlainClient(node.address());
@@ -57,7 +57,7 @@ final class LoadLogTest {
       client.ask("SELECT 3");
       client.ask("ZADD ranks 1.5 a");
       client.ask("RPUSH list in-another-database");
-      // A list that lives and dies in the log: who waits for it now must not be given it again.
+      // The log creates and deletes this list. Replay must not serve it to a blocked client.
       client.ask("SELECT 0");
       client.ask("RPUSH list first second");
       assertThat(Stream.generate(() -> line(waiting)).limit(5)).endsWith("first");
@@ -92,7 +92,7 @@ final class LoadLogTest {
   }
 
   @Test
-  void whatTheLogLacksIsGone() throws IOException {
+  void reloadingDropsKeysThatAreMissingFromTheLog() throws IOException {
     try (FileDisk disk = FileDisk.open(directory, "test-cache");
         RunningCache node = start(disk, true);
         PlainClient client = new PlainClient(node.address())) {
@@ -124,7 +124,7 @@ final class LoadLogTest {
 
   @Test
   @Tag("slow")
-  void aDamagedLogChangesNothing() throws IOException {
+  void reloadingFromADamagedSnapshotFailsAndKeepsAllKeys() throws IOException {
     try (FileDisk disk = FileDisk.open(directory, "test-cache");
         RunningCache node = start(disk, true);
         PlainClient client = new PlainClient(node.address())) {
@@ -139,7 +139,7 @@ final class LoadLogTest {
   }
 
   @Test
-  void withoutALogThereIsNothingToLoad() throws IOException {
+  void reloadingFailsWhileTheLogIsDisabled() throws IOException {
     try (FileDisk disk = FileDisk.open(directory, "test-cache");
         RunningCache node = start(disk, false);
         PlainClient client = new PlainClient(node.address())) {

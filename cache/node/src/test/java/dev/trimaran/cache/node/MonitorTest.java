@@ -53,19 +53,19 @@ final class MonitorTest {
         "SWAPDB 0 1",
         "TYPE a"
       })
-  void theyDoNotTouchKeys(String request) throws IOException {
+  void aMonitorClientCannotAccessKeys(String request) throws IOException {
     assertThat(monitor.ask(request)).isEqualTo(REFUSED);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"PING", "WATCH a", "SELECT 1", "LASTSAVE", "CLIENT GETNAME"})
-  void whatElseTheyAskIsAnsweredAndThenTold(String request) throws IOException {
+  void aMonitorsOwnCommandIsAnsweredBeforeItIsEchoed(String request) throws IOException {
     assertThat(monitor.ask(request)).isNotEqualTo(REFUSED).doesNotContain("127.0.0.1");
     assertThat(monitor.line()).contains("127.0.0.1").contains("\"" + request.split(" ")[0]);
   }
 
   @Test
-  void aTransactionIsSpoiledAndResetEndsIt() throws IOException {
+  void keyAccessAbortsAMonitorsTransactionAndResetStopsMonitoring() throws IOException {
     assertThat(monitor.ask("MULTI")).isEqualTo("+OK");
     assertThat(monitor.line()).endsWith("\"MULTI\"");
     assertThat(monitor.ask("GET a")).isEqualTo(REFUSED);
@@ -79,7 +79,7 @@ final class MonitorTest {
   }
 
   @Test
-  void whoDoesNotReadIsClosedAsAListenerWouldBe() throws IOException {
+  void aSlowMonitorIsDisconnectedAtThePubSubBufferLimit() throws IOException {
     other.ask("CONFIG SET client-output-buffer-limit 'pubsub 1mb 0 0'");
     String request = "ECHO " + "x".repeat(60_000);
     while (other.text("CLIENT LIST").contains("flags=O")) {

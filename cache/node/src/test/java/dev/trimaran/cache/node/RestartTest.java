@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What lies in the directory of a cache when it starts: users, parameters, a file of Redis. */
+/** Tests the files that a cache reads at startup: users, parameters and a Redis RDB file. */
 final class RestartTest {
 
   private static final String DUMP = "redis-7.0.15-dump.rdb";
@@ -57,7 +57,7 @@ final class RestartTest {
   }
 
   @Test
-  void usersThatWereSavedAreThereAgain() throws IOException {
+  void savedAclUsersSurviveARestart() throws IOException {
     start(
         false,
         client -> {
@@ -89,7 +89,7 @@ final class RestartTest {
   }
 
   @Test
-  void loadingPutsTheUsersOfTheFileInPlaceOfAll() throws IOException {
+  void aclLoadReplacesAllUsersUnlessTheFileIsInvalid() throws IOException {
     start(
         false,
         client -> {
@@ -122,7 +122,7 @@ final class RestartTest {
     "client-output-buffer-limit, '\"normal 10mb 0 0\"', "
         + "normal 10485760 0 0 slave 268435456 67108864 60 pubsub 33554432 8388608 60",
   })
-  void parametersThatWereRewrittenAreThereAgain(String name, String value, String expected)
+  void rewrittenParametersSurviveARestart(String name, String value, String expected)
       throws IOException {
     start(
         false,
@@ -145,7 +145,7 @@ final class RestartTest {
 
   @Test
   @Tag("slow")
-  void theNameOfTheBackupIsThatOfTheLastSnapshot() throws IOException {
+  void dbfilenameNamesTheLatestSnapshot() throws IOException {
     start(
         false,
         client -> {
@@ -172,7 +172,7 @@ final class RestartTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
-  void aFileOfRedisIsWhatAnEmptyCacheBeginsWith(boolean log) throws IOException {
+  void anEmptyCacheImportsAnRdbFileAtStartup(boolean log) throws IOException {
     Files.write(directory.resolve("dump.rdb"), dump());
     start(
         log,
@@ -188,7 +188,7 @@ final class RestartTest {
   }
 
   @Test
-  void keysInAFileOfRedisKeepTheirIdleTime() throws IOException {
+  void keysImportedFromAnRdbFileKeepTheirIdleTime() throws IOException {
     // "REDIS0010", idle for 1,000 s, a = x, b = x, the end, and a checksum of 0, which means none.
     String file = "524544495330303130 f843e8 0001610178 0001620178 ff 0000000000000000";
     Files.write(directory.resolve("dump.rdb"), HexFormat.of().parseHex(file.replace(" ", "")));
@@ -203,7 +203,8 @@ final class RestartTest {
   @ParameterizedTest
   @CsvSource({"true, false", "true, true", "false, true"})
   @Tag("slow")
-  void aStreamIsThereAgainWithItsGroups(boolean log, boolean snapshot) throws IOException {
+  void aStreamAndItsConsumerGroupsSurviveARestart(boolean log, boolean snapshot)
+      throws IOException {
     List<List<String>> states = new ArrayList<>();
     start(
         log,
@@ -247,10 +248,10 @@ final class RestartTest {
     return lines;
   }
 
-  /** What {@code redis-cli --rdb} asks for. */
+  /** The export that {@code redis-cli --rdb} requests. */
   @Test
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
-  void aCopyOfAllKeysIsAFileOfRedis() throws IOException {
+  void syncExportsAllKeysAndFunctionsAsAnRdbFile() throws IOException {
     Files.write(directory.resolve("dump.rdb"), dump());
     byte[][] copy = new byte[1][];
     start(
@@ -277,7 +278,7 @@ final class RestartTest {
   }
 
   @Test
-  void aDamagedFileOfRedisIsRefused() throws IOException {
+  void aCorruptRdbFileIsRejected() throws IOException {
     byte[] whole = dump();
     byte[] flipped = whole.clone();
     flipped[whole.length / 2] ^= 1;

@@ -55,7 +55,7 @@ final class SaveTest {
   }
 
   @Test
-  void whatWasSavedIsThereAfterARestart() throws IOException {
+  void savedKeysSurviveARestart() throws IOException {
     try (FileDisk disk = FileDisk.open(directory, "test-cache");
         RunningCache cache = RunningCache.start(disk, Durability.NONE);
         PlainClient client = new PlainClient(cache.address());
@@ -80,7 +80,7 @@ final class SaveTest {
   }
 
   @Test
-  void theDirectoryIsTold() throws IOException {
+  void configGetReturnsTheDataDirectory() throws IOException {
     try (FileDisk disk = FileDisk.open(directory, "test-cache");
         RunningCache cache = RunningCache.start(disk, Durability.NONE);
         PlainClient client = new PlainClient(cache.address())) {
@@ -91,9 +91,9 @@ final class SaveTest {
     }
   }
 
-  /** The walk of the snapshot goes on before the burst of requests has ended. */
+  /** The snapshot's scan advances before the batch of requests has finished. */
   @Test
-  void databasesThatAreExchangedWhileASnapshotBeginsStayExchanged() throws IOException {
+  void aSwapdbAtTheStartOfASnapshotSurvivesARestart() throws IOException {
     Durability logged = new Durability(true, SyncPolicy.NO, List.of());
     try (FileDisk disk = FileDisk.open(directory, "test-cache");
         RunningCache cache = RunningCache.start(disk, logged);
@@ -115,7 +115,7 @@ final class SaveTest {
   }
 
   @Test
-  void oneAtATimeAndTheNextMayBeScheduled() throws IOException {
+  void onlyOneSaveRunsAtATimeAndAnotherCanBeScheduled() throws IOException {
     try (FileDisk disk = FileDisk.open(directory, "test-cache");
         RunningCache cache = RunningCache.start(disk, Durability.NONE);
         PlainClient client = new PlainClient(cache.address())) {
@@ -146,7 +146,7 @@ final class SaveTest {
   }
 
   @Test
-  void whoWaitsForASaveIsAnsweredThoughTheDatabasesAreEmptiedMeanwhile() throws IOException {
+  void saveRepliesDespiteAConcurrentFlush() throws IOException {
     try (FileDisk disk = FileDisk.open(directory, "test-cache");
         RunningCache cache = RunningCache.start(disk, Durability.NONE);
         PlainClient client = new PlainClient(cache.address());
@@ -179,7 +179,7 @@ final class SaveTest {
 
   /** The last to ask before the pause ends is another. */
   @Test
-  void aSaveThatAPauseHasHeldBackIsAnsweredToWhoAskedForIt() throws IOException {
+  void aSaveDelayedByClientPauseRepliesToTheRightClient() throws IOException {
     try (FileDisk disk = FileDisk.open(directory, "test-cache");
         RunningCache cache = RunningCache.start(disk, Durability.NONE);
         PlainClient client = new PlainClient(cache.address());
@@ -197,7 +197,7 @@ final class SaveTest {
   }
 
   @Test
-  void aLogThatHasGrownIsMadeShort() throws IOException {
+  void aLogAboveTheMinimumSizeIsRewrittenAutomatically() throws IOException {
     Durability logged = new Durability(true, SyncPolicy.NO, List.of());
     try (FileDisk disk = FileDisk.open(directory, "test-cache");
         RunningCache cache = RunningCache.start(disk, logged);
@@ -235,7 +235,7 @@ final class SaveTest {
   }
 
   @Test
-  void aLogThatCouldNotBeMadeShortIsStillLong() throws IOException {
+  void aFailedRewriteDoesNotResetTheReportedLogSize() throws IOException {
     Durability logged = new Durability(true, SyncPolicy.NO, List.of());
     int value = 50_000;
     try (FileDisk disk = FileDisk.open(directory, "test-cache");
@@ -260,7 +260,7 @@ final class SaveTest {
 
   /** To count remembers the result in the value: a change, though by a command that reads. */
   @Test
-  void whatIsCountedWhileASnapshotIsTakenIsKept() throws IOException {
+  void aHyperLogLogCountedDuringASnapshotSurvivesARestart() throws IOException {
     Durability logged = new Durability(true, SyncPolicy.ALWAYS, List.of());
     try (FileDisk disk = FileDisk.open(directory, "test-cache");
         RunningCache cache = RunningCache.start(disk, logged);
@@ -279,7 +279,7 @@ final class SaveTest {
   }
 
   @Test
-  void whileSnapshotsFailNothingIsChanged() throws IOException {
+  void writesAreRejectedWhileSnapshotsFail() throws IOException {
     Durability saved = new Durability(false, SyncPolicy.NO, List.of(new SavePoint(3600, 1)));
     try (FileDisk disk = FileDisk.open(directory, "test-cache");
         RunningCache cache = RunningCache.start(disk, saved);
@@ -303,7 +303,7 @@ final class SaveTest {
   }
 
   @Test
-  void withoutADirectoryNothingIsSaved() throws IOException {
+  void persistenceCommandsFailWithoutADataDirectory() throws IOException {
     try (RunningCache cache = RunningCache.start();
         PlainClient client = new PlainClient(cache.address())) {
       assertThat(client.ask("SAVE")).isEqualTo("-ERR this cache has no directory to save to");

@@ -71,7 +71,7 @@ final class SavedUsersTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"old", "\"\""})
-  void theFileThatWasSavedLastDecides(String earlier) throws IOException {
+  void theMostRecentlySavedFileTakesPrecedence(String earlier) throws IOException {
     acceptedAfter(
         "CONFIG SET requirepass " + earlier,
         "CONFIG REWRITE",

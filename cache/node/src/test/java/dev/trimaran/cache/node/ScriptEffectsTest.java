@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.args.FunctionRestorePolicy;
 
-/** What a script leaves behind: in the log, in snapshots, and with other clients. */
+/** Tests the effects of scripts on the log, on snapshots and on other clients. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
 @Tag("jdk")
 final class ScriptEffectsTest {
@@ -47,8 +47,7 @@ final class ScriptEffectsTest {
   }
 
   @Test
-  void theLogHasTheEffectsOfChanceAndTimeAndNotTheScript(@TempDir Path directory)
-      throws IOException {
+  void aNondeterministicScriptIsLoggedAsItsEffects(@TempDir Path directory) throws IOException {
     List<String> drawn = new ArrayList<>();
     run(
         directory,
@@ -75,7 +74,7 @@ final class ScriptEffectsTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   @Tag("slow")
-  void functionsOutliveARestart(boolean logged, @TempDir Path directory) throws IOException {
+  void functionsSurviveARestart(boolean logged, @TempDir Path directory) throws IOException {
     run(
         directory,
         logged,
@@ -99,7 +98,7 @@ final class ScriptEffectsTest {
   }
 
   @Test
-  void aRestoreThatFailsLeavesAllLibrariesAsTheyWere(@TempDir Path directory) throws IOException {
+  void aFailedFunctionRestoreLeavesLibrariesUnchanged(@TempDir Path directory) throws IOException {
     run(
         directory,
         false,
@@ -118,8 +117,7 @@ final class ScriptEffectsTest {
   }
 
   @Test
-  void aFullCacheRefusesAScriptAtItsFirstWriteOrNotAtAll(@TempDir Path directory)
-      throws IOException {
+  void aFullCacheRejectsAScriptOnlyBeforeItHasWritten(@TempDir Path directory) throws IOException {
     run(
         directory,
         false,
@@ -136,7 +134,7 @@ final class ScriptEffectsTest {
   }
 
   @Test
-  void othersSeeAScriptAsOneStep() throws IOException {
+  void aScriptIsAtomicForOtherClients() throws IOException {
     try (RunningCache cache = RunningCache.start();
         PlainClient blocked = new PlainClient(cache.address());
         PlainClient watching = new PlainClient(cache.address());

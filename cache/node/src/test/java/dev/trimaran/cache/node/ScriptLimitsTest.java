@@ -60,7 +60,7 @@ final class ScriptLimitsTest {
         "coroutine.wrap(function() for i = 1, 100 do local s = page .. i end end)()",
         "string.gsub(string.rep('a', 100), 'a', function() page = page:sub(2) end)"
       })
-  void garbageDoesNotCount(String work) {
+  void garbageDoesNotCountTowardTheScriptMemoryLimit(String work) {
     assertThat(client.eval(HOLD + work + " return #held")).isEqualTo(10_000L);
   }
 
@@ -72,14 +72,14 @@ final class ScriptLimitsTest {
         "pcall(function() for i = 10, 22 do held[-i] = page .. i end end)",
         "coroutine.wrap(function() for i = 10, 22 do held[-i] = page .. i end end)()"
       })
-  void whatAScriptHoldsCounts(String work) {
+  void liveObjectsCountTowardTheScriptMemoryLimit(String work) {
     assertThatThrownBy(() -> client.eval(HOLD + work + " return #held"))
         .hasMessageStartingWith("OOM scripts need more memory than 'script-max-memory' allows");
     assertThat(client.eval(HOLD + "return #held")).isEqualTo(10_000L);
   }
 
   @Test
-  void loadedScriptsCount() {
+  void loadedScriptsCountTowardTheMemoryLimit() {
     assertThatThrownBy(
             () -> {
               for (int i = 0; i < 25; i++) {

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
 
-/** What a script cannot reach, and what it cannot use up. After each, the cache serves on. */
+/** Tests the isolation and resource limits of scripts. The cache must stay available. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
 @Tag("jdk")
 final class ScriptSandboxTest {
@@ -82,7 +82,7 @@ final class ScriptSandboxTest {
         "setfenv",
         "newproxy"
       })
-  void filesProcessesAndClassesHaveNoName(String name) {
+  void globalsForFilesProcessesAndClassesAreUndefined(String name) {
     for (String way : List.of("return %s", "return _G.%s", "return loadstring('return %s')()")) {
       assertThatThrownBy(() -> client.eval(String.format(Locale.ROOT, way, name)))
           .hasMessageContaining("nonexistent global variable '" + name + "'");
@@ -107,13 +107,13 @@ final class ScriptSandboxTest {
         "loadstring('y = 1')()",
         "coroutine.wrap(function() z = 1 end)()"
       })
-  void nothingThatOtherScriptsSeeCanBeChanged(String script) {
+  void stateSharedBetweenScriptsIsReadOnly(String script) {
     assertThatThrownBy(() -> client.eval(script))
         .hasMessageFindingMatch("readonly table|table expected|attempt to index");
   }
 
   @Test
-  void settingsOfLibrariesEndWithTheScript() {
+  void librarySettingsAreResetAfterEachScript() {
     assertThat(client.eval("cjson.encode_number_precision(2) return cjson.encode(1.234)"))
         .isEqualTo("1.2");
     assertThat(client.eval("return cjson.encode(1.234)")).isEqualTo("1.234");
@@ -148,7 +148,7 @@ final class ScriptSandboxTest {
         "return cjson.encode({[2^31 - 1] = cjson.encode_sparse_array(false, 0) or 1})"
       })
   @Tag("slow")
-  void aScriptThatEatsMemoryEnds(String script) {
+  void aScriptThatExceedsTheMemoryLimitFailsWithOom(String script) {
     assertThatThrownBy(() -> client.eval(script))
         .hasMessageStartingWith("OOM scripts need more memory than 'script-max-memory' allows");
   }
@@ -168,7 +168,7 @@ final class ScriptSandboxTest {
         "assert(loadstring('return ' .. string.rep('(', 1e5))) # too many syntax levels",
         "error({}) # unknown error"
       })
-  void noStackOverflows(String script, String error) {
+  void excessiveNestingFailsWithAScriptError(String script, String error) {
     assertThatThrownBy(() -> client.eval(script)).hasMessageContaining(error);
   }
 
@@ -223,7 +223,7 @@ final class ScriptSandboxTest {
   }
 
   @Test
-  void onlyScriptsThatWereLoadedStayForEver() {
+  void evalScriptsAreEvictedButLoadedScriptsAreKept() {
     String loaded = client.scriptLoad("return 'loaded'");
     client.eval("return 'first'");
     String first = (String) client.eval("return redis.sha1hex(ARGV[1])", 0, "return 'first'");

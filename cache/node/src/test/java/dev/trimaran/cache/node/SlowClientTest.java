@@ -62,7 +62,7 @@ final class SlowClientTest {
   }
 
   @Test
-  void whoExceedsTheHardLimitIsClosedAtOnce() throws IOException {
+  void aClientAboveTheHardLimitIsDisconnectedImmediately() throws IOException {
     limit("normal 1mb 0 0");
     slow.send("GET k", "GET k", "GET k", "GET k");
     untilGone();
@@ -71,7 +71,7 @@ final class SlowClientTest {
   }
 
   @Test
-  void whoExceedsTheSoftLimitIsClosedAfterItsTime() throws IOException {
+  void aClientAboveTheSoftLimitIsDisconnectedAfterTheTimeout() throws IOException {
     limit("normal 0 256kb 1");
     long begin = System.nanoTime();
     slow.send("GET k", "GET k", "GET k", "GET k");
@@ -81,7 +81,7 @@ final class SlowClientTest {
   }
 
   @Test
-  void whoTakesLargeRepliesInTimeIsNotSlow() throws IOException {
+  void aClientThatReadsLargeRepliesInTimeStaysConnected() throws IOException {
     limit("normal 0 256kb 5"); // less than all of them take, and far more than one
     for (int i = 0; i < 14; i++) {
       slow.send("GET k");
@@ -93,7 +93,7 @@ final class SlowClientTest {
   }
 
   @Test
-  void withoutALimitItsRepliesAreKept() throws IOException {
+  void repliesToASlowClientAreBufferedWhenNoLimitIsSet() throws IOException {
     slow.send("GET k", "GET k", "GET k", "GET k", "GET k", "GET k");
     Await.until(
         "the replies are queued",
@@ -124,7 +124,7 @@ final class SlowClientTest {
   }
 
   @Test
-  void whoDoesNotReadItsChannelIsClosedAtTheHardLimit() throws IOException {
+  void aSlowSubscriberIsDisconnectedAtTheHardLimit() throws IOException {
     limit("pubsub 1mb 0 0");
     assertThat(slow.ask("SUBSCRIBE c")).isEqualTo("*3");
     untilNobodyListens();
@@ -134,7 +134,7 @@ final class SlowClientTest {
   }
 
   @Test
-  void whoDoesNotReadItsChannelIsClosedAfterTheTimeOfTheSoftLimit() throws IOException {
+  void aSlowSubscriberIsDisconnectedAfterTheSoftLimitTimeout() throws IOException {
     limit("pubsub 0 128kb 1");
     assertThat(slow.ask("SUBSCRIBE c")).isEqualTo("*3");
     long begin = System.nanoTime();
@@ -156,7 +156,7 @@ final class SlowClientTest {
   }
 
   @Test
-  void theLimitsAreToldAsRedisTellsThem() throws IOException {
+  void outputBufferLimitsAreFormattedAndValidatedAsInRedis() throws IOException {
     limit("replica 1kb 2 3 NORMAL 0 1mb 5");
     other.send("CONFIG GET client-output-buffer-limit");
     for (int i = 0; i < 3; i++) {

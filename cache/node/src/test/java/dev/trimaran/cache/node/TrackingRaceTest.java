@@ -127,13 +127,13 @@ final class TrackingRaceTest {
 
   @Test
   @Tag("slow")
-  void noOldValueFollowsTheMessageOfItsChange() throws Exception {
+  void aStaleValueNeverArrivesAfterItsInvalidation() throws Exception {
     race("TRACKING ON", true);
   }
 
   @Test
   @Tag("slow")
-  void broadcastsComeBeforeTheEnd() throws Exception {
+  void broadcastInvalidationsArriveEventually() throws Exception {
     race("TRACKING ON BCAST", false);
   }
 }

@@ -57,7 +57,7 @@ final class JedisIT {
   }
 
   @Test
-  void stringsWithDeadlines() {
+  void supportsStringsWithTtls() {
     assertThat(client.set("k", "v", SetParams.setParams().px(60_000))).isEqualTo("OK");
     assertThat(client.get("k")).isEqualTo("v");
     assertThat(client.pttl("k")).isBetween(50_000L, 60_000L);
@@ -71,7 +71,7 @@ final class JedisIT {
   }
 
   @Test
-  void collections() {
+  void supportsCollections() {
     client.hset("h", Map.of("a", "1", "b", "2"));
     assertThat(client.hgetAll("h")).containsEntry("a", "1").hasSize(2);
     client.rpush("l", "x", "y", "z");
@@ -85,7 +85,7 @@ final class JedisIT {
   }
 
   @Test
-  void aPipelineOfTenThousand() {
+  void supportsAPipelineOfTenThousandCommands() {
     List<Response<String>> replies = new ArrayList<>();
     try (Pipeline pipeline = client.pipelined()) {
       for (int i = 0; i < 5_000; i++) {
@@ -110,7 +110,7 @@ final class JedisIT {
   }
 
   @Test
-  void transactions() {
+  void supportsTransactions() {
     try (AbstractTransaction transaction = client.multi()) {
       Response<String> set = transaction.set("a", "1");
       Response<Long> incremented = transaction.incr("a");
@@ -133,7 +133,7 @@ final class JedisIT {
   }
 
   @Test
-  void channels() throws Exception {
+  void supportsPubSub() throws Exception {
     BlockingQueue<String> heard = new LinkedBlockingQueue<>();
     JedisPubSub listener =
         new JedisPubSub() {
@@ -158,7 +158,7 @@ final class JedisIT {
   }
 
   @Test
-  void valuesOfAnyBytesAndSizes() {
+  void supportsBinaryAndLargeValues() {
     byte[] large = new byte[5_000_000];
     for (int i = 0; i < large.length; i++) {
       large[i] = (byte) (i * 31);
@@ -168,7 +168,7 @@ final class JedisIT {
   }
 
   @Test
-  void aPasswordIsAskedFor() throws IOException {
+  void requiresTheConfiguredPassword() throws IOException {
     try (RunningCache locked = RunningCache.start(Optional.of("secret"))) {
       try (Jedis unauthenticated = new Jedis("127.0.0.1", locked.port(), 30_000)) {
         assertThatThrownBy(unauthenticated::ping).hasMessageContaining("NOAUTH");

@@ -43,7 +43,7 @@ final class LettuceIT {
   }
 
   @Test
-  void commandsOfAllTypes() {
+  void supportsCommandsOfAllDataTypes() {
     try (StatefulRedisConnection<String, String> connection = client.connect()) {
       RedisCommands<String, String> commands = connection.sync();
       assertThat(commands.set("k", "v", SetArgs.Builder.ex(100))).isEqualTo("OK");
@@ -61,7 +61,7 @@ final class LettuceIT {
   }
 
   @Test
-  void thousandsInFlight() throws Exception {
+  void supportsThousandsOfRequestsInFlight() throws Exception {
     try (StatefulRedisConnection<String, String> connection = client.connect()) {
       RedisAsyncCommands<String, String> commands = connection.async();
       List<RedisFuture<Long>> futures = new ArrayList<>();
@@ -76,7 +76,7 @@ final class LettuceIT {
   }
 
   @Test
-  void transactionsAndChannels() throws Exception {
+  void supportsTransactionsAndPubSub() throws Exception {
     try (StatefulRedisConnection<String, String> connection = client.connect();
         StatefulRedisPubSubConnection<String, String> listening = client.connectPubSub()) {
       BlockingQueue<String> heard = new LinkedBlockingQueue<>();

@@ -33,7 +33,7 @@ public final class PlainClient implements AutoCloseable {
     socket.getOutputStream().write(all.toString().getBytes(ISO_8859_1));
   }
 
-  /** One line; what was read so far where the server closes first. */
+  /** Reads one line, or a partial line if the server closes the connection first. */
   public String line() throws IOException {
     StringBuilder line = new StringBuilder();
     for (int next = in.read(); next >= 0 && next != '\n'; next = in.read()) {

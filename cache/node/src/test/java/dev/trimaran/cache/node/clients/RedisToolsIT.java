@@ -91,7 +91,7 @@ final class RedisToolsIT {
   }
 
   @Test
-  void statisticsGoOn() throws IOException {
+  void redisCliStatPrintsTheKeyCount() throws IOException {
     String port = Integer.toString(cache.port());
     // Line by line, for it never ends by itself.
     Process process =

@@ -58,7 +58,7 @@ final class RedissonIT {
   }
 
   @Test
-  void bucketsAndCounters() {
+  void supportsBucketsAndCounters() {
     RBucket<String> bucket = one.getBucket("b");
     bucket.set("v", Duration.ofSeconds(100));
     assertThat(bucket.get()).isEqualTo("v");
@@ -108,7 +108,7 @@ final class RedissonIT {
   }
 
   @Test
-  void mapReturnsWhatItReplaces() {
+  void mapReturnsThePreviousValue() {
     RMap<String, String> map = one.getMap("map");
     assertThat(map.put("a", "1")).isNull();
     assertThat(map.put("a", "2")).isEqualTo("1");
@@ -121,7 +121,7 @@ final class RedissonIT {
 
   /** Its scripts pack each value with {@code struct}. */
   @Test
-  void mapCacheKeepsADeadlineForEachEntry() {
+  void mapCacheKeepsATtlForEachEntry() {
     RMapCache<String, String> map = one.getMapCache("entries");
     assertThat(map.put("brief", "1", 100, SECONDS)).isNull();
     assertThat(map.put("lasting", "2")).isNull();

@@ -63,7 +63,7 @@ final class SpringIT {
   }
 
   @Test
-  void templateOfAllTypes() {
+  void redisTemplateSupportsAllDataTypes() {
     StringRedisTemplate template = new StringRedisTemplate(connections);
     template.opsForValue().set("t:k", "v", Duration.ofSeconds(100));
     assertThat(template.getExpire("t:k")).isBetween(90L, 100L);
@@ -79,12 +79,12 @@ final class SpringIT {
   }
 
   @Test
-  void cacheThatClearsByKeys() {
+  void aCacheIsClearedWithTheKeysCommand() {
     holdsAndClears(RedisCacheWriter.nonLockingRedisCacheWriter(connections), "books");
   }
 
   @Test
-  void cacheThatLocksAndClearsByScan() {
+  void aLockingCacheIsClearedWithScan() {
     holdsAndClears(
         RedisCacheWriter.lockingRedisCacheWriter(connections, BatchStrategies.scan(100)), "films");
   }

@@ -51,7 +51,7 @@ final class TlsIT {
   }
 
   @Test
-  void passwordsAndUsersAreAskedForOverTls() throws Exception {
+  void passwordsAndAclsAreEnforcedOverTls() throws Exception {
     SSLSocketFactory factory = certificates.client("ca", NOBODY);
     try (RunningCache cache = start(false);
         Jedis owner = jedis(cache, factory, "")) {
@@ -72,7 +72,7 @@ final class TlsIT {
   }
 
   @Test
-  void whoTrustsAnotherAuthorityDoesNotConnect() throws Exception {
+  void aClientThatTrustsADifferentCaCannotConnect() throws Exception {
     SSLSocketFactory wrong = certificates.client("stranger", NOBODY);
     try (RunningCache cache = start(false)) {
       assertThatThrownBy(() -> jedis(cache, wrong, "").ping())
@@ -101,7 +101,7 @@ final class TlsIT {
   }
 
   @Test
-  void clientsShowACertificateWhereTheyMust() throws Exception {
+  void mutualTlsRequiresATrustedClientCertificate() throws Exception {
     try (RunningCache cache = start(true)) {
       assertServes(cache, certificates.client("ca", Optional.of("client")));
       SSLSocketFactory bare = certificates.client("ca", NOBODY);

@@ -48,7 +48,7 @@ final class TrackingIT {
   }
 
   @Test
-  void lettuceForgetsWhatHasChanged() throws Exception {
+  void writesInvalidateTheLettuceClientSideCache() throws Exception {
     io.lettuce.core.RedisClient client =
         io.lettuce.core.RedisClient.create("redis://127.0.0.1:" + cache.port());
     try (StatefulRedisConnection<String, String> connection = client.connect()) {
@@ -82,7 +82,7 @@ final class TrackingIT {
   }
 
   @Test
-  void jedisForgetsWhatHasChanged() {
+  void writesInvalidateTheJedisClientSideCache() {
     var copies = CacheFactory.getCache(CacheConfig.builder().maxSize(100).build());
     DefaultJedisClientConfig config =
         DefaultJedisClientConfig.builder()

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Real nodes with their files and sockets: starts, stops, and who may join. */
+/** Tests starting, stopping and joining with real nodes, files and sockets. */
 final class ClusterDiskTest {
 
   private static final int KEYS = 2000;
@@ -83,7 +83,7 @@ final class ClusterDiskTest {
   @ParameterizedTest
   @CsvSource({"1, true", "256, false"})
   @Tag("slow")
-  void aNodeAloneBecomesAClusterThatStopsAndStartsAgain(int vnodes, boolean log)
+  void standaloneDataSurvivesConversionToAClusterAndARestart(int vnodes, boolean log)
       throws IOException {
     alone("n1", log, ClusterDiskTest::fill);
     try (RunningCluster cluster = new RunningCluster(vnodes, directory, durability(log))) {
@@ -122,7 +122,7 @@ final class ClusterDiskTest {
 
   @Test
   @Tag("slow")
-  void snapshotsBesideWritesAndTheirLogsGiveWhatWasThere() throws IOException {
+  void writesConcurrentWithSnapshotsSurviveAClusterRestart() throws IOException {
     try (RunningCluster cluster =
         new RunningCluster(256, directory, durability(true)).start(1, 2, 3)) {
       fill(cluster.plain(1));
@@ -170,7 +170,7 @@ final class ClusterDiskTest {
   }
 
   @Test
-  void theBusClosesWhatIsNoNode() throws IOException {
+  void theClusterBusDisconnectsARespClient() throws IOException {
     try (RunningCluster cluster = RunningCluster.start(1);
         PlainClient lost = new PlainClient(cluster.bus(1));
         PlainClient client = new PlainClient(cluster.plain(1))) {

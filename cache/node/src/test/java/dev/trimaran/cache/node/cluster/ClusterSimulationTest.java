@@ -74,7 +74,7 @@ final class ClusterSimulationTest {
   /** The only replica of a key crashes, restarts, and is removed while it still reads its files. */
   @Test
   @Tag("slow")
-  void aNodeIsNotForgottenWhileItsDiskMayHaveTheOnlyCopy() {
+  void aNodeIsNotForgottenWhileItsDiskMayHaveTheOnlyReplica() {
     SeedRunner.run(
         1,
         2,
@@ -107,7 +107,7 @@ final class ClusterSimulationTest {
 
   @Test
   @Tag("slow")
-  void theLevelOneLosesWrites() {
+  void consistencyLevelOneCanLoseAcknowledgedWrites() {
     long acknowledged = 0;
     long lost = 0;
     for (long seed = 1;

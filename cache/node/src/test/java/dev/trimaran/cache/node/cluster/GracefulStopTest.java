@@ -29,7 +29,7 @@ final class GracefulStopTest {
   }
 
   @Test
-  void aRequestThatWaitsForAKeyDoesNotDelayTheStop() {
+  void aBlockingPopDoesNotDelayShutdown() {
     List<String> reply = story.begin(client, "BLPOP queue 0");
     story.cluster.cache(stopping).stop();
     story.run(500);
@@ -38,7 +38,7 @@ final class GracefulStopTest {
   }
 
   @Test
-  void aRequestWithoutAnEndDelaysTheStopForALimitedTime() {
+  void aPausedRequestDelaysShutdownOnlyUntilATimeout() {
     story.ask(client, "CLIENT PAUSE 100000");
     List<String> reply = story.begin(client, "SET k v");
     story.cluster.cache(stopping).stop();

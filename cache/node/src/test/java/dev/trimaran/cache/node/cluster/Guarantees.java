@@ -81,7 +81,7 @@ final class Guarantees {
     if (isSingleFailure && setSize > 1) {
       return true;
     }
-    // A node cannot tell these faults from a crash, so it counts as back with its data.
+    // To a node these faults look like a crash, so it counts as restarted with its data.
     boolean isDamageHidden =
         sequence.has(Fault.DAMAGED_LOG_END) || sequence.has(Fault.OLD_DIRECTORY);
     return sequence.setup().storage() == Storage.ALWAYS

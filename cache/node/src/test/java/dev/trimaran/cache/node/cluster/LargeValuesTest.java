@@ -239,7 +239,7 @@ final class LargeValuesTest {
   }
 
   @Test
-  void aSnapshotHasEachLargeValueAsItWasAtTheStart() {
+  void aSnapshotCapturesLargeValuesAsOfItsStart() {
     Scenario story = cluster(true);
     SimulatedClient client = fill(story, LIST, LIST, LIST, OTHER_TYPES);
     client.ask("BGSAVE", unused -> {});

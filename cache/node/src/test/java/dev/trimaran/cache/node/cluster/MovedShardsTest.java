@@ -79,7 +79,7 @@ final class MovedShardsTest {
   }
 
   @Test
-  void aCopyThatAFormerReplicaStillHasOnDiskDoesNotWin() {
+  void staleDataOnTheDiskOfAFormerReplicaDoesNotWin() {
     Scenario story = saved(1, 1);
     String first = story.primary("k0");
     story.ask(story.at("n1"), "RING REMOVE " + first);

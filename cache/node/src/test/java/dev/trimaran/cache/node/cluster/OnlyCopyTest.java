@@ -69,7 +69,7 @@ final class OnlyCopyTest {
   }
 
   @Test
-  void aVirtualNodeWaitsForItsOnlyCopyAndEveryNodeSaysSo() {
+  void aShardWaitsForItsOnlyReplicaAndEveryNodeReportsIt() {
     Story story = new Story(LOGGED).withOnlyCopyAbsent(70_000);
     String command = "trimaran ring remove " + story.primary + " --lost";
     for (String node : List.of(story.replica, story.other)) {
@@ -87,7 +87,7 @@ final class OnlyCopyTest {
   }
 
   @Test
-  void withoutThatRuleTheKeyIsLost() {
+  void openingAShardWithoutItsOnlyReplicaLosesTheKey() {
     Story story = new Story(LOGGED.with(Set.of(ClusterBug.ONLY_COPY_GIVEN_UP)));
     assertThatThrownBy(() -> story.withOnlyCopyAbsent(7000))
         .hasMessageContaining("shard 0 opens empty while it is on the disk of");
@@ -108,7 +108,7 @@ final class OnlyCopyTest {
   }
 
   @Test
-  void anUpToDateReplicaOpensWithinSecondsAndTheLateNodeKeepsNothingAside() {
+  void anUpToDateReplicaServesWithoutWaitingForTheFormerPrimary() {
     Story story = new Story(LOGGED);
     NODES.forEach(story.cluster::kill);
     story.start(8000, story.replica, story.other);

@@ -37,7 +37,7 @@ final class PlantedBugsTest {
   }
 
   @Test
-  void aWriteThatChangesNothingWaitsForTheOneThatDid() {
+  void aNoOpWriteWaitsForThePrecedingWriteToReplicate() {
     check(
         ClusterBug.NO_CHANGE_DOES_NOT_WAIT,
         copies(2),
@@ -53,7 +53,7 @@ final class PlantedBugsTest {
   }
 
   @Test
-  void anAnswerThatHasWaitedDoesNotRenewALease() {
+  void aDelayedReplyDoesNotRenewALease() {
     check(
         ClusterBug.LEASE_FROM_THE_ANSWER,
         copies(2),
@@ -78,7 +78,7 @@ final class PlantedBugsTest {
 
   @Test
   @Tag("slow")
-  void aSilentNodeThatHasEverythingIsWaitedFor() {
+  void aShardWaitsForAPausedNodeThatHoldsItsOnlyReplica() {
     check(
         ClusterBug.OPENED_WHILE_SILENT,
         copies(1),
@@ -95,7 +95,7 @@ final class PlantedBugsTest {
   }
 
   @Test
-  void theMostAdvancedMemberTakesOver() {
+  void failoverPromotesTheMostUpToDateReplica() {
     check(
         ClusterBug.ANY_MEMBER_TAKES_OVER,
         copies(3),
@@ -138,7 +138,7 @@ final class PlantedBugsTest {
   }
 
   @Test
-  void aReplicaRemovesNothingByItsOwnClock() {
+  void aReplicaDoesNotExpireKeysByItsOwnClock() {
     check(
         ClusterBug.REPLICA_REMOVES,
         copies(2),

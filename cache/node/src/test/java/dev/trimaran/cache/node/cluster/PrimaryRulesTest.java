@@ -119,7 +119,7 @@ final class PrimaryRulesTest {
   }
 
   @Test
-  void aMemberOfTheSetIsNotResynced() {
+  void anInSyncReplicaIsNotResynced() {
     check(
         ClusterBug.RESYNC_INSIDE_THE_SET,
         3,

@@ -34,7 +34,7 @@ final class RecoveryRun {
     KEPT,
     /** No node has the write, or the guarantees allow the cluster to stop waiting for it. */
     LOST,
-    /** An operator has given up damaged files or a node, and the best remaining replica serves. */
+    /** An operator has discarded damaged files or a node, and the best remaining replica serves. */
     REMEDIED
   }
 

@@ -107,7 +107,7 @@ final class RedundancyTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"noeviction", "allkeys-s3fifo"})
-  void aRollingRestartOfANearlyFullClusterCostsNothing(String policy) {
+  void aRollingRestartOfANearlyFullClusterLosesNoData(String policy) {
     Story story = new Story(sharded(policy)).fillTo(0.83);
     for (String name : List.of("n1", "n2", "n3")) {
       story.cluster.stop(name);

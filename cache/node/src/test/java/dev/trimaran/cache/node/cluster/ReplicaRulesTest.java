@@ -38,7 +38,7 @@ final class ReplicaRulesTest {
   }
 
   @Test
-  void aLateResyncDoesNotTakeAReplicaBack() {
+  void aStaleResyncMessageDoesNotResetAReplica() {
     check(
         ClusterBug.LATE_RESYNC,
         story -> {

@@ -184,7 +184,7 @@ final class RequestsInFlightTest {
   }
 
   @Test
-  void waitDoesNotVouchForAWriteThatAFailoverLost() {
+  void waitDoesNotConfirmAWriteThatAFailoverLost() {
     assertThat(waitAfterLostWrite(started(1))).isEqualTo("0");
     assertThat(waitAfterLostWrite(started(1, ClusterBug.WAIT_IGNORES_FAILOVER))).isEqualTo("1");
   }
@@ -248,7 +248,7 @@ final class RequestsInFlightTest {
 
   @Test
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
-  void theAnswerToAQuestionDoesNotRestoreAFlushedScript() {
+  void anEvalshaInFlightDoesNotRestoreAFlushedScript() {
     Scenario story = started(1);
     SimulatedClient client = story.at(story.other("k"));
     story.ask(story.at(story.primary("k")), "EVAL " + INCREMENT + " 1 k");

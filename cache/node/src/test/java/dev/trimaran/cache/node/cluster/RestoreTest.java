@@ -200,7 +200,7 @@ final class RestoreTest {
 
   @Test
   @Tag("slow")
-  void missingVirtualNodesBlockTheRestoreUntilAnOperatorAcceptsThem() {
+  void missingShardsBlockTheRestoreUntilAnOperatorAcceptsTheLoss() {
     SimulatedCluster cluster = newCluster(SHARDED);
     start(cluster, "n1", "n1");
     start(cluster, "n2");

@@ -36,7 +36,7 @@ final class ReturningNodeTest {
   }
 
   @Test
-  void replacementsStayInChargeForALimitedTime() {
+  void aRestartedNodeTakesItsShardsBackFromReplacementsAfterADelay() {
     fill();
     story.cluster.kill("n3");
     story.run(30_000);

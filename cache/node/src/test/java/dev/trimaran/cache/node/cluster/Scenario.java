@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** A simulated cluster of three nodes for a test that tells one story. */
+/** A simulated cluster of three nodes for a scripted test. */
 final class Scenario {
 
   final Simulation simulation = new Simulation(1);

@@ -31,7 +31,7 @@ final class ShardedClusterTest {
   }
 
   @Test
-  void thePlainPortSplitsWhatItCanAndRefusesTheRest() {
+  void thePlainPortSplitsCrossSlotCommandsOrRejectsThem() {
     fill(100);
     assertThat(story.ask(client, "MGET k1 none k2 k1")).isEqualTo("[1, nil, 2, 1]");
     assertThat(story.ask(client, "DEL k1 k2 none")).isEqualTo("2");
@@ -60,7 +60,7 @@ final class ShardedClusterTest {
   }
 
   @Test
-  void aScanOutlivesAFailover() {
+  void aScanSurvivesAFailover() {
     fill(1000);
     Set<String> seen = new HashSet<>();
     String cursor = "0";
@@ -77,7 +77,7 @@ final class ShardedClusterTest {
   }
 
   @Test
-  void theClusterPortSendsClientsToThePrimary() {
+  void theClusterPortRedirectsClientsToThePrimary() {
     SimulatedClient smart =
         new SimulatedClient(story.cluster.cache(story.copy("foo")), Session.Port.CLUSTER);
     assertThat(story.ask(smart, "GET foo"))
@@ -100,7 +100,7 @@ final class ShardedClusterTest {
   }
 
   @Test
-  void nodesComeAndGoWithoutAnErrorOrAGap() {
+  void addingAndRemovingNodesFailsNoRequests() {
     fill(2000);
     SimulatedClient smart = new SimulatedClient(story.cluster.cache("n2"), Session.Port.CLUSTER);
     story.cluster.start("n4", 0);
@@ -121,7 +121,7 @@ final class ShardedClusterTest {
   }
 
   @Test
-  void copiesThatNobodyNeedsAreDropped() {
+  void surplusReplicasAreDroppedAfterRebalancing() {
     fill(2000);
     story.cluster.start("n4", 0);
     story.run(40_000);
@@ -133,7 +133,7 @@ final class ShardedClusterTest {
   }
 
   @Test
-  void aNodeThatIsGivenUpLetsItsVirtualNodesOpenEmpty() {
+  void theShardsOfANodeDeclaredLostReopenEmpty() {
     Scenario single = new Scenario(new SimulatedCluster.Shape(16, 1, false, 0, RingRules.DEFAULT));
     String lost = single.primary("k");
     SimulatedClient operator = single.at(single.other("k"));
@@ -147,7 +147,7 @@ final class ShardedClusterTest {
   }
 
   @Test
-  void aNodeThatWasRemovedWhileItWasCutOffEndsAsAnyOther() {
+  void aNodeRemovedDuringAPartitionStopsAfterThePartitionHeals() {
     story.cluster.start("n4", 0);
     story.run(2000);
     story.cluster.settle();
@@ -162,7 +162,7 @@ final class ShardedClusterTest {
   }
 
   @Test
-  void primariesEvictForTheirReplicasAndNoNodePassesItsReserve() {
+  void evictionKeepsPrimariesAndReplicasNearTheMemoryLimit() {
     long limit = 8 << 20;
     Scenario small =
         new Scenario(new SimulatedCluster.Shape(Slots.SHARDED, 2, false, limit, RingRules.DEFAULT));

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 final class SlowStartTest {
 
   @Test
-  void aNewClusterDoesNotAdviseGivingUpData() {
+  void aFormingClusterDoesNotAdviseDeclaringANodeLost() {
     Simulation simulation = new Simulation(1);
     var shape = new SimulatedCluster.Shape(1, 2, true, 0, RingRules.DEFAULT);
     SimulatedCluster cluster = new SimulatedCluster(simulation, shape, 0);

@@ -17,7 +17,7 @@ final class UnshardedClusterTest {
   private final SimulatedClient client = story.at(story.other(""));
 
   @Test
-  void anyKeysGoTogetherBeforeAndAfterTheDeathOfThePrimary() {
+  void crossSlotCommandsWorkBeforeAndAfterAFailover() {
     for (int round = 1; round <= 2; round++) {
       assertThat(story.ask(client, "MULTI", "INCR a", "RPUSH b x", "RENAME b c", "EXEC"))
           .isEqualTo("[" + round + ", 1, OK]");
@@ -43,7 +43,7 @@ final class UnshardedClusterTest {
   }
 
   @Test
-  void aStopFailsNoRequestAndAWaitGoesOn() {
+  void aGracefulStopFailsNeitherWritesNorBlockedRequests() {
     List<String> popped = story.begin(story.at(client.cache.name), "BLPOP jobs 0");
     SimulatedCache leaving = story.cluster.cache(primary);
     leaving.deliver(new Input.Stopping());
@@ -70,7 +70,7 @@ final class UnshardedClusterTest {
   }
 
   @Test
-  void aPrimaryThatIsCutOffAcknowledgesOnlyTheLevelOneAndSoonAnswersNothing() {
+  void anIsolatedPrimaryAcknowledgesOnlyLevelOneAndThenRejectsRequests() {
     SimulatedClient careful = story.at(primary);
     SimulatedClient hasty = story.at(primary);
     story.isolate(primary);
@@ -86,7 +86,7 @@ final class UnshardedClusterTest {
   }
 
   @Test
-  void tooFewReplicasRefuseAWriteBeforeItRuns() {
+  void aWriteIsRejectedWithoutEffectWhenTooFewReplicasAreInSync() {
     Scenario strict =
         new Scenario(
             new SimulatedCluster.Shape(
@@ -101,7 +101,7 @@ final class UnshardedClusterTest {
   }
 
   @Test
-  void writesGoOnWithoutTheTable() {
+  void writesContinueWhileTheOwnershipTableIsUnavailable() {
     story.cluster.table.away.addAll(List.of("n1", "n2", "n3"));
     story.run(10_000);
     assertThat(story.ask(client, "INCR n")).isEqualTo("1");
@@ -131,7 +131,7 @@ final class UnshardedClusterTest {
   }
 
   @Test
-  void usersAndTheirRightsHoldOnEveryNodeAndOnNewOnes() {
+  void aclUsersAndPermissionsApplyOnANewNode() {
     story.ask(client, "ACL SETUSER ann on >pw ~a* +get +set");
     story.cluster.start("n4", 0);
     story.cluster.settle();

@@ -47,7 +47,7 @@ final class AnswerComparisonTest {
   }
 
   @Test
-  void aStepMayWantItsConnectionClosed() {
+  void theClosedRuleRequiresBothServersToDisconnect() {
     assertThat(agreed(ComparisonRule.CLOSED, Answer.CLOSED, Answer.CLOSED)).isTrue();
     assertThat(agreed(ComparisonRule.CLOSED, Answer.SILENT, Answer.SILENT)).isFalse();
     Answer pong = Answer.scalar('+', Answer.latin("+PONG\r\n"), Answer.latin("PONG"));

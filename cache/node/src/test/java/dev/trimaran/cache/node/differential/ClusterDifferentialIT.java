@@ -75,7 +75,7 @@ final class ClusterDifferentialIT {
   /** Reads with QUORUM let the copy compare the versions of their keys. */
   @Test
   @Tag("slow")
-  void everyCommandLeavesTheReplicaAsItLeavesThePrimary() throws IOException {
+  void theReplicaMatchesThePrimaryAfterRandomCommands() throws IOException {
     Sequences sequences =
         new Sequences(
             Stream.concat(OF_VALUES.stream(), Stream.of("keys", CommandGrammar.RECENT)).toList());

@@ -19,7 +19,7 @@ record Command(List<byte[]> words, ComparisonRule judgement, Route route) {
     static final Route PLAIN = new Route(1, Mode.CALL, "", Kept.OWN);
   }
 
-  /** Whose answer a server gets where a later command names what was stored. */
+  /** Selects which server's stored reply is substituted into a later command. */
   enum Kept {
     OWN,
     LEFT,
@@ -31,7 +31,7 @@ record Command(List<byte[]> words, ComparisonRule judgement, Route route) {
     CALL,
     /** Sent only: it may block. */
     SEND,
-    /** Nothing sent; the answer to what was sent before. */
+    /** Sends nothing, and reads the reply to an earlier command. */
     RECEIVE,
     /** Sent with a mark behind it; everything that comes before the mark is the answer. */
     STREAM,

@@ -25,7 +25,7 @@ final class CommandKeysTest {
       Path.of("src", "test", "resources", "redis-7.0.15-commands.txt");
 
   @Test
-  void keysAreWhereRedisHasThemAndUsedAsThere() throws IOException {
+  void keyPositionsAndFlagsMatchRedis() throws IOException {
     Map<String, String> ours = new TreeMap<>();
     try (RunningCache node = RunningCache.startLikeRedis();
         RespConnection client = new RespConnection(node.address())) {

@@ -64,7 +64,7 @@ final class CommandPageTest {
   }
 
   @Test
-  void eachFamilyHasItsCommands() throws IOException {
+  void theManualListsTheCommandsOfEachFamily() throws IOException {
     assertThat(table("## Commands")).isEqualTo(COMMANDS);
   }
 

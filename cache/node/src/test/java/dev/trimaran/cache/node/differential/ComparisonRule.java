@@ -25,7 +25,7 @@ enum ComparisonRule {
   SCAN,
   /** A cursor, and pairs in any order. */
   SCANPAIRS,
-  /** What a whole iteration found: the same set; elements may come more than once. */
+  /** Complete iterations must return the same set of elements. Duplicates are allowed. */
   FOUND,
   /** An integer, or an array of integers, within a tolerance. Negative values must be equal. */
   TIME,
@@ -38,7 +38,7 @@ enum ComparisonRule {
   ROUNDED,
   /** Chance chose: the same shape, with elements from the answer to the command before. */
   RANDOM,
-  /** What chance left: what was there before the command before, without what that took. */
+  /** After a random removal, the earlier elements must remain, except for the removed elements. */
   REST,
   /** The same types and lengths. */
   SHAPE,

@@ -70,7 +70,7 @@ final class DayOfRequestsTest implements Journal {
   }
 
   @Test
-  void nothingIsLeftBehind() {
+  void aSimulatedDayOfRequestsLeaksNoMemory() {
     hours(1);
     long first = heldWhenAllHaveGone();
     hours(23);

@@ -9,7 +9,7 @@ package dev.trimaran.cache.node.differential;
  */
 record Difference(int step, String command, String line, String left, String right) {
 
-  /** What makes two differences one for the reader: the command, and how the answers begin. */
+  /** The key for deduplicating differences: the command and the start of each reply. */
   String kind() {
     return command + " " + brief(left) + " / " + brief(right);
   }

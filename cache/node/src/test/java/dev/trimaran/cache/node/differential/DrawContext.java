@@ -7,8 +7,8 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * What a step is drawn with: chance, the count of unique numbers of the sequence, and the words
- * that are bound to a name within the step.
+ * The context for generating a step: the random source, the sequence's counter of unique numbers,
+ * and the step's variable bindings.
  */
 record DrawContext(Random random, AtomicInteger count, Map<String, List<byte[]>> bound) {
 

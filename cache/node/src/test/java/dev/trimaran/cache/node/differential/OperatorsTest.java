@@ -7,13 +7,13 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What operators and the tests of clients ask a running node for. */
+/** Tests the diagnostic commands that operators and client test suites use. */
 final class OperatorsTest {
 
   private static final String FORBIDDEN = "-ERR DEBUG command not allowed.";
 
   @Test
-  void debugIsForThoseWhomTheConfigurationNames() throws IOException {
+  void debugIsAllowedOnlyWhenEnabledAtStartup() throws IOException {
     try (RunningCache node = RunningCache.startLikeRedis("no");
         RespConnection client = new RespConnection(node.address())) {
       assertThat(client.call("DEBUG", "SLEEP", "0").rawText()).startsWith(FORBIDDEN);
@@ -27,7 +27,7 @@ final class OperatorsTest {
   }
 
   @Test
-  void debugServesTheTestsOfClients() throws IOException {
+  void supportsTheDebugSubcommandsThatClientTestSuitesUse() throws IOException {
     try (RunningCache node = RunningCache.startLikeRedis("yes");
         RespConnection client = new RespConnection(node.address())) {
       client.call("SET", "a", "1");
@@ -50,7 +50,7 @@ final class OperatorsTest {
   }
 
   @Test
-  void whatHasExpiredStaysInMemoryWhileActiveExpiryIsOff() throws IOException {
+  void expiredKeysStayInMemoryWhileActiveExpiryIsOff() throws IOException {
     try (RunningCache node = RunningCache.startLikeRedis("yes");
         RespConnection client = new RespConnection(node.address())) {
       client.call("DEBUG", "SET-ACTIVE-EXPIRE", "0");
@@ -85,7 +85,7 @@ final class OperatorsTest {
   }
 
   @Test
-  void memoryIsToldInRedissWords() throws IOException {
+  void memorySubcommandsReplyInRedisFormat() throws IOException {
     try (RunningCache node = RunningCache.startLikeRedis("no");
         RespConnection client = new RespConnection(node.address())) {
       client.call("SET", "a", "1");

@@ -34,7 +34,7 @@ public final class RedisDifferential {
 
   private RedisDifferential() {}
 
-  /** What to compare. */
+  /** The settings of a comparison. */
   record Settings(
       InetSocketAddress left,
       InetSocketAddress right,
@@ -89,7 +89,7 @@ public final class RedisDifferential {
     }
   }
 
-  /** What was sent, and what differed: the shrunk sequences by the seed they came from. */
+  /** The commands sent and the differences found, as shrunk sequences keyed by seed. */
   record Result(
       long commands,
       Map<Long, Shrinker.Found> found,

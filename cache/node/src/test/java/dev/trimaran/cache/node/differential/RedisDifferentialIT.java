@@ -150,7 +150,7 @@ final class RedisDifferentialIT {
   }
 
   @Test
-  void aServerThatIsWrongInOneCommandIsFoundAndTheReportIsShort() throws IOException {
+  void aFaultyCommandIsDetectedAndShrunkToAShortSequence() throws IOException {
     try (RedisProcess redis = RedisProcess.start(directory);
         RedisProcess other = RedisProcess.start(directory);
         MutantProxy mutant = new MutantProxy(other.address(), "\r\nINCRBY\r\n", "\r\nDECRBY\r\n")) {
@@ -163,7 +163,7 @@ final class RedisDifferentialIT {
   }
 
   @Test
-  void aServerThatLosesAWriteInSilenceIsFoundByWhatIsLeft() throws IOException {
+  void aSilentlyLostWriteIsDetected() throws IOException {
     try (RedisProcess redis = RedisProcess.start(directory);
         RedisProcess other = RedisProcess.start(directory);
         MutantProxy mutant =

@@ -86,7 +86,7 @@ final class RespConnection implements AutoCloseable {
     }
   }
 
-  /** What comes until the other side closes. */
+  /** Reads until the peer closes the connection. */
   Answer readToTheEnd() {
     ByteArrayOutputStream all = new ByteArrayOutputStream();
     all.write(buffer, position, limit - position);

@@ -76,7 +76,7 @@ final class RespFuzzTest {
 
   @Test
   @Tag("seeded")
-  void randomBytes() throws IOException {
+  void survivesRandomBytes() throws IOException {
     Seeds.forEach(
         ROUNDS,
         seed -> {
@@ -89,7 +89,7 @@ final class RespFuzzTest {
 
   @Test
   @Tag("seeded")
-  void randomBytesThatLookLikeTheProtocol() throws IOException {
+  void survivesRandomBytesThatResembleResp() throws IOException {
     String alphabet = "*$:+-_,#%~|>(=!0123456789\r\n\r\n\r\n PINGset\"'\\x";
     Seeds.forEach(
         ROUNDS,
@@ -105,7 +105,7 @@ final class RespFuzzTest {
 
   @Test
   @Tag("seeded")
-  void goodFramesWithBytesExchanged() throws IOException {
+  void survivesMutatedFrames() throws IOException {
     Seeds.forEach(
         ROUNDS,
         seed -> {
@@ -123,7 +123,7 @@ final class RespFuzzTest {
   }
 
   @Test
-  void framesCutAtEveryByte() throws IOException {
+  void survivesFramesTruncatedAtEveryByte() throws IOException {
     byte[] bytes = Answer.latin(String.join("", FRAMES));
     for (int length = 0; length < bytes.length; length++) {
       exchange(Arrays.copyOf(bytes, length));
@@ -154,7 +154,7 @@ final class RespFuzzTest {
   }
 
   @Test
-  void nestingAndImpossibleLengthsAreToldAndClosed() throws IOException {
+  void nestedArraysAndInvalidLengthsCauseAProtocolError() throws IOException {
     for (String hostile :
         List.of(
             "*1\r\n".repeat(100_000),
@@ -174,7 +174,7 @@ final class RespFuzzTest {
   }
 
   @Test
-  void bytesThatDripAreServedBesideOthers() throws IOException {
+  void clientsThatSendOneByteAtATimeDoNotBlockOtherClients() throws IOException {
     List<Socket> drips = new ArrayList<>();
     for (int i = 0; i < 30; i++) {
       drips.add(connect());

@@ -23,7 +23,7 @@ final class SequenceRun {
     this.explained = explained;
   }
 
-  /** The first difference, in the answers or in what is left in the keyspace. */
+  /** The first difference in the replies or in the final keyspace. */
   Optional<Difference> play(List<Step> steps) throws IOException {
     try (ServerSession ours = new ServerSession(left, resp);
         ServerSession theirs = new ServerSession(right, resp)) {

@@ -12,7 +12,7 @@ record ServerContents(List<Entry> entries) {
 
   private static final int DATABASES = 4;
 
-  /** What one key holds: questions about it, and the answers. */
+  /** The contents of one key, as queries and their replies. */
   record Entry(String key, List<Command> questions, List<Answer> answers) {}
 
   static ServerContents of(InetSocketAddress address) throws IOException {

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** One server during one sequence: its connections, and what was stored of its answers. */
+/** The connections and stored replies of one server during one sequence. */
 final class ServerSession implements AutoCloseable {
 
   private static final String MARK = "differential-mark";
@@ -66,7 +66,7 @@ final class ServerSession implements AutoCloseable {
     connections.keySet().retainAll(Set.of(1));
   }
 
-  /** The words of a command with what was stored put in. */
+  /** The arguments of a command, with stored replies substituted for variables. */
   private List<byte[]> filled(Command command) {
     List<byte[]> words = new ArrayList<>();
     for (byte[] word : command.words()) {

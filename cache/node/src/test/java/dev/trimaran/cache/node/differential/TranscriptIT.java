@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The transcripts are what redis-server answers. With {@code -Dtranscripts.record=true} they are
- * written anew; replies that still match keep their marks of what varies.
+ * Checks the transcripts against redis-server. {@code -Dtranscripts.record=true} records them
+ * again; replies that still match keep their markers for variable parts.
  */
 final class TranscriptIT {
 

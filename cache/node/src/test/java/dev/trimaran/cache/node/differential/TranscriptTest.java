@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** What clients send at their start and in use is answered to the byte as Redis answers it. */
+/** Replies to recorded client requests must match the replies of Redis byte for byte. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
 final class TranscriptTest {
 

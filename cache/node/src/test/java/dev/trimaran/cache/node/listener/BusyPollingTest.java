@@ -37,18 +37,18 @@ class BusyPollingTest {
   }
 
   @Test
-  void looksForAMomentAndThenSleeps() throws Exception {
+  void pollsBrieflyAndThenSleeps() throws Exception {
     inVain();
   }
 
   @Test
-  void neverSleepsBesideTasks() throws Exception {
+  void neverSleepsWhileTasksArePending() throws Exception {
     inVain();
     assertThat(next(true)).isZero();
   }
 
   @Test
-  void sleepsAtOnceTheMoreOftenTheMoreItWasInVain() throws Exception {
+  void backsOffExponentiallyAfterUnsuccessfulPolls() throws Exception {
     inVain();
     assertThat(sleepsAtOnce()).isEqualTo(1);
     assertThat(sleepsAtOnce()).isEqualTo(3);
@@ -59,7 +59,7 @@ class BusyPollingTest {
   }
 
   @Test
-  void forgetsWhatWasInVainOnceARequestCameInTime() throws Exception {
+  void aSuccessfulPollResetsTheBackoff() throws Exception {
     inVain();
     sleepsAtOnce();
     while (next(false) == SELECT) {

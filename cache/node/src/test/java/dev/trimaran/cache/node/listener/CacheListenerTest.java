@@ -138,7 +138,7 @@ final class CacheListenerTest {
   }
 
   @Test
-  void aBlockedClientKeepsItsOrderAndOthersGoOn() throws IOException {
+  void aBlockedClientKeepsItsReplyOrderAndDoesNotBlockOthers() throws IOException {
     try (ByteClient one = connect();
         ByteClient other = connect()) {
       one.say("PING\r\nBLOCK\r\nPING\r\n");
@@ -161,7 +161,7 @@ final class CacheListenerTest {
   }
 
   @Test
-  void aStreamThatIsNotTheProtocolIsToldSoAndClosed() throws IOException {
+  void malformedInputGetsAProtocolErrorAndIsDisconnected() throws IOException {
     try (ByteClient wire = connect()) {
       assertThat(wire.say("PING\r\n*x\r\nPING\r\n").hearAll())
           .isEqualTo(PONG + "-ERR Protocol error: invalid multibulk length\r\n");
@@ -176,7 +176,7 @@ final class CacheListenerTest {
   }
 
   @Test
-  void oneClientTooManyIsToldSo() throws IOException {
+  void aClientBeyondMaxclientsIsRejectedWithAnError() throws IOException {
     limits(1, 1 << 30, 0);
     try (ByteClient first = connect();
         ByteClient second = connect()) {
@@ -200,7 +200,7 @@ final class CacheListenerTest {
 
   @Test
   @Tag("slow")
-  void aRequestThatNeverEndsIsGivenUp() throws IOException {
+  void anIncompleteRequestTimesOut() throws IOException {
     limits(10, 1 << 30, 1);
     try (ByteClient wire = connect()) {
       assertThat(wire.say("*2\r\n$4\r\nECH").hearAll()).isEmpty();
@@ -208,7 +208,7 @@ final class CacheListenerTest {
   }
 
   @Test
-  void whoDoesNotReadIsNotReadFromWhereTooMuchWaits() throws Exception {
+  void aSlowReaderGetsAllItsRepliesAndDoesNotBlockOtherClients() throws Exception {
     limits(10, 1 << 30, 0, 1 << 20, 60);
     try (ByteClient slow = connect();
         ByteClient other = connect()) {
@@ -232,7 +232,7 @@ final class CacheListenerTest {
 
   @Test
   @Tag("slow")
-  void whoNeverReadsWhileTooMuchWaitsIsClosed() throws Exception {
+  void aClientThatNeverReadsIsDisconnectedUnderBackpressure() throws Exception {
     limits(10, 1 << 30, 0, 1 << 20, 1);
     String request = "*2\r\n$4\r\nECHO\r\n$100000\r\n" + "x".repeat(100_000) + "\r\n";
     try (ByteClient stuck = connect();

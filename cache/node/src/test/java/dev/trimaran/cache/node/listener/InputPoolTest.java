@@ -13,14 +13,14 @@ final class InputPoolTest {
   private final InputPool inputs = new InputPool(HeapShare.whole());
 
   @Test
-  void anInputIsUsedAgain() {
+  void anInputBufferIsReused() {
     Input input = inputs.borrow();
     inputs.release(input);
     assertSame(input, inputs.borrow());
   }
 
   @Test
-  void thoseThatLayUnusedForAPeriodAreGivenUp() {
+  void trimmingDiscardsIdleBuffers() {
     lend(10);
     inputs.trim();
     lend(3);
@@ -31,7 +31,7 @@ final class InputPoolTest {
   }
 
   @Test
-  void theirNumberIsBounded() {
+  void thePoolSizeIsBounded() {
     lend(100);
     assertEquals(64, inputs.size());
   }

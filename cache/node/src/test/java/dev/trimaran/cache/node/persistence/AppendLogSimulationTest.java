@@ -21,9 +21,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * The append log on a disk that forgets what was not forced, tears what was being written, rots.
- */
+/** Tests the append log on a disk that loses unsynced data, tears writes and corrupts bits. */
 final class AppendLogSimulationTest {
 
   private static final NodeId NODE = new NodeId(1);
@@ -40,7 +38,9 @@ final class AppendLogSimulationTest {
     long generation;
     long highest;
 
-    /** What was read counts as so many entries, which become safe like others. */
+    /**
+     * The number of entries that recovered data counts as. They become durable like other entries.
+     */
     long old;
 
     Life(Simulation simulation, SyncPolicy policy) throws IOException {
@@ -94,7 +94,7 @@ final class AppendLogSimulationTest {
   @Test
   @Tag("slow")
   @Tag("seeded")
-  void whatWasAcknowledgedSurvivesCrashes() {
+  void acknowledgedWritesSurviveCrashes() {
     SeedRunner.run(Seeds.first(), SEEDS, AppendLogSimulationTest::lives);
   }
 
@@ -141,7 +141,7 @@ final class AppendLogSimulationTest {
 
   @Test
   @Tag("seeded")
-  void withoutForcesAPrefixSurvives() {
+  void aPrefixOfTheLogSurvivesACrashBetweenFsyncs() {
     SeedRunner.run(
         Seeds.first(),
         SEEDS,
@@ -232,7 +232,7 @@ final class AppendLogSimulationTest {
     try {
       life.next();
     } catch (DiskFullException full) {
-      // The log goes on in its file.
+      // The log continues in the same file.
     }
   }
 
@@ -252,7 +252,7 @@ final class AppendLogSimulationTest {
   }
 
   @Test
-  void damageInTheMiddleIsRefusedWithFileOffsetAndRemedy() throws IOException {
+  void midLogCorruptionIsReportedWithFileOffsetAndRemedy() throws IOException {
     Simulation simulation = written(20, false);
     long second = Layout.FILE_HEADER_BYTES + Layout.FRAME_HEADER_BYTES + 4L;
     simulation.disk(NODE).flipBit(Layout.log(1), second + Layout.FRAME_HEADER_BYTES, 3);
@@ -263,7 +263,7 @@ final class AppendLogSimulationTest {
   }
 
   @Test
-  void damageBeforeALaterLogIsRefused() throws IOException {
+  void aCorruptTailIsRejectedIfALaterLogExists() throws IOException {
     Simulation simulation = written(20, true);
     long size = simulation.disk(NODE).size(Layout.log(1));
     simulation.disk(NODE).flipBit(Layout.log(1), size - 1, 0);
@@ -283,7 +283,7 @@ final class AppendLogSimulationTest {
   }
 
   @Test
-  void aFailedForceIsTold() throws IOException {
+  void reportsAFailedFsync() throws IOException {
     Simulation simulation = new Simulation(1);
     Life life = new Life(simulation, SyncPolicy.ALWAYS);
     simulation.run(Duration.ofMillis(5));
@@ -303,9 +303,9 @@ final class AppendLogSimulationTest {
     return life;
   }
 
-  /** A force that follows one that has failed stores only what was written since. */
+  /** An fsync after a failed fsync persists only the data written since the failure. */
   @Test
-  void whatIsAcknowledgedAfterAFailedForceAndARestartSurvives() throws IOException {
+  void writesAcknowledgedAfterAFailedFsyncAndARestartAreDurable() throws IOException {
     Simulation simulation = new Simulation(1);
     Life first = large(simulation, "a");
     simulation.disk(NODE).settings(DiskSettings.HEALTHY.withFailures(0, 1));
@@ -323,7 +323,7 @@ final class AppendLogSimulationTest {
   }
 
   @Test
-  void whatWasReadIsAnsweredFromOnlyOnceItIsDurable() throws IOException {
+  void repliesWaitUntilRecoveredEntriesAreDurable() throws IOException {
     Simulation simulation = written(1, false);
     Life life = new Life(simulation, SyncPolicy.ALWAYS);
     assertThat(life.log.settle()).isFalse();

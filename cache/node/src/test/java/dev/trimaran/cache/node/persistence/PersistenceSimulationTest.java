@@ -25,9 +25,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * A cache that is changed, saved and killed at any moment, over a disk that forgets what was not
- * forced. Each burst ends by writing its number, so that the state that was restored says how far
- * it goes; it must be the state after exactly so many bursts.
+ * Writes to, saves and kills a cache at random times, on a disk that loses unsynced data. Each
+ * batch ends by writing its number, and the restored state must equal the state after exactly that
+ * many batches.
  */
 final class PersistenceSimulationTest {
 
@@ -158,7 +158,7 @@ final class PersistenceSimulationTest {
     boolean logged = life.persistence.isLogging();
     boolean promised = logged;
     if (logged) {
-      // What was read is answered from only when it is safe.
+      // Recovered data is served only after it is durable.
       waiting.add(new long[] {life.persistence.appended(), bursts.size()});
     }
     for (int step = 0; step < steps; step++) {
@@ -201,7 +201,7 @@ final class PersistenceSimulationTest {
   @Tag("slow")
   @Tag("seeded")
   @Tag("soak")
-  void whatWasAcknowledgedIsThereAndNothingIsHalfThere() {
+  void crashRecoveryKeepsAcknowledgedWritesAndNoPartialWrites() {
     Durability always = new Durability(true, SyncPolicy.ALWAYS, List.of());
     SeedRunner.run(
         Seeds.first(),
@@ -213,7 +213,7 @@ final class PersistenceSimulationTest {
   @Tag("slow")
   @Tag("seeded")
   @Tag("soak")
-  void nothingThatWasAcknowledgedIsLostWhileTheLogIsTurnedOnAndOff() {
+  void togglingTheLogLosesNoAcknowledgedWrites() {
     Durability always = new Durability(true, SyncPolicy.ALWAYS, List.of());
     SeedRunner.run(
         Seeds.first(),
@@ -226,7 +226,7 @@ final class PersistenceSimulationTest {
   }
 
   @Test
-  void aLogWithoutRoomIsToldBeforeItFails() throws IOException {
+  void reportsAnAlmostFullDiskBeforeWritesFail() throws IOException {
     Simulation simulation = new Simulation(1);
     Life life =
         new Life(simulation.world(NODE), new Durability(true, SyncPolicy.ALWAYS, List.of()));
@@ -244,7 +244,7 @@ final class PersistenceSimulationTest {
   @Tag("seeded")
   @Tag("soak")
   @Tag("slow")
-  void snapshotsAloneHoldOneMoment() {
+  void aSnapshotWithoutALogRestoresASinglePointInTime() {
     AtomicLong restored = new AtomicLong();
     Durability none = new Durability(false, SyncPolicy.NO, List.of());
     SeedRunner.run(

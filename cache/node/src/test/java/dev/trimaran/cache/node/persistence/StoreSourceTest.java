@@ -44,7 +44,7 @@ final class StoreSourceTest {
   }
 
   @Test
-  void aSoftDeadlineIsARequestOfItsOwn() {
+  void aSoftExpiryTimeIsSavedAsASeparateCommand() {
     long[] version = {0};
     Store store =
         new Store(StoreConfig.defaults(), NOBODY, () -> ++version[0], new SeededRandomness(1));

@@ -29,7 +29,7 @@ final class MicrosecondsTest {
   private final Microseconds time = new Microseconds(clock);
 
   @Test
-  void agreesWithTheMillisecondsAndGoesOnWithinThem() {
+  void agreesWithTheMillisecondClockAndAdvancesBetweenItsTicks() {
     long last = time.now();
     for (int i = 0; i < 10_000; i++) {
       clock.nanos += 7_000;
@@ -41,7 +41,7 @@ final class MicrosecondsTest {
   }
 
   @Test
-  void followsAClockThatIsSet() {
+  void followsWallClockAdjustments() {
     time.now();
     for (long set : new long[] {3_600_000_000_000L, -7_200_000_000_000L, 0}) {
       clock.setNanos = set;
