@@ -127,7 +127,7 @@ class GossipRulesTest {
   }
 
   @Test
-  void theAckOfARelaySavesASilentTarget() {
+  void anIndirectAckPreventsSuspicionOfTheTarget() {
     answering.clear();
     int target = nextProbe();
     pass(480);
@@ -317,7 +317,7 @@ class GossipRulesTest {
   }
 
   @Test
-  void theSenderOfARefutedDeathGetsTheRefutation() {
+  void aStaleDeadRumorIsAnsweredWithItsRefutation() {
     hear(2, Rumor.alive(1, 1));
     hear(3, Rumor.dead(1, 0));
     assertThat(sent).extracting(Sent::to).containsExactly(3);
@@ -325,14 +325,14 @@ class GossipRulesTest {
   }
 
   @Test
-  void nobodyBelievesTheAccusationsOfADeadMember() {
+  void accusationsFromADeadMemberAreIgnored() {
     hear(2, Rumor.dead(1, 0));
     hear(1, Rumor.dead(3, 0));
     assertThat(gossip.health(3)).isEqualTo(ALIVE);
   }
 
   @Test
-  void aMemberThatHearsOfItsDeathRepeatsItsAccusationsOnlyToTheAccused() {
+  void aMemberDeclaredDeadSendsItsAccusationsOnlyToTheAccused() {
     hear(2, Rumor.dead(1, 0));
     hear(3, Rumor.dead(0, 0));
     pass(1_000);
@@ -367,7 +367,7 @@ class GossipRulesTest {
   }
 
   @Test
-  void aPauseOfThisMemberEndsNoProbeAndNoSuspicion() {
+  void aLocalPauseDoesNotTimeOutProbesOrSuspicions() {
     answering.clear();
     int target = nextProbe();
     int suspect = target % 8 + 1;

@@ -38,7 +38,7 @@ class GossipScaleTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 5, 30})
   @Tag("slow")
-  void aCrashIsDetectedAndPacketLossCausesNoFalseDeaths(int lossPercent) {
+  void aCrashIsDetectedAndPacketLossCausesNoFalsePositives(int lossPercent) {
     cluster.loss = lossPercent / 100.0;
     runSeconds(30);
     long bytes = -total(GossipStats::bytesSent);

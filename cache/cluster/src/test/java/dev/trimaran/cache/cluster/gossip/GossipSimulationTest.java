@@ -35,7 +35,7 @@ class GossipSimulationTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3, 20})
-  void aResumedMemberIsAliveAgainAndAccusesNobody(int members) {
+  void aResumedMemberIsAliveAgainAndSuspectsNoOtherMember(int members) {
     SimulatedGossip cluster = new SimulatedGossip(members, 1);
     cluster.run(5_000);
     cluster.stopped.add(0);
@@ -49,7 +49,7 @@ class GossipSimulationTest {
 
   @ParameterizedTest
   @CsvSource({"2, 1", "3, 1", "5, 2", "20, 1", "20, 10"})
-  void aHealedPartitionRevivesBothSidesWithoutFalseDeaths(int members, int side) {
+  void aHealedPartitionRevivesBothSidesWithoutFalsePositives(int members, int side) {
     for (long cutMs : List.of(30_000L, 300_000L)) {
       SimulatedGossip cluster = new SimulatedGossip(members, 1);
       cluster.isCut = (from, to) -> (from < side) != (to < side);

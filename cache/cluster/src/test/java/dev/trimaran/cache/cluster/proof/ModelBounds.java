@@ -11,7 +11,7 @@ import java.util.Locale;
  */
 record ModelBounds(int nodes, int members, Counts max) {
 
-  /** What a trace must not repeat without end. */
+  /** Actions that a trace may repeat only a limited number of times. */
   enum Event {
     WRITES,
     READS,

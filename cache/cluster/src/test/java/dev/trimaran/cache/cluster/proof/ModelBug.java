@@ -9,7 +9,7 @@ enum ModelBug {
   TOO_FEW_FENCED,
   /** Any fenced member takes over, not the most advanced. */
   ANY_MEMBER_TAKES_OVER,
-  /** A member answers the fence, and goes on in the old epoch. */
+  /** A member acknowledges the fence but continues in the old epoch. */
   FENCED_MEMBER_ACKNOWLEDGES,
   /** Only the old set counts for acknowledgements while a change is open. */
   WRITES_COUNT_THE_OLD_SET,
@@ -21,7 +21,7 @@ enum ModelBug {
   NO_WAIT_FOR_THE_BARRIER,
   /** Only the old set counts for READ QUORUM while a change is open. */
   READS_COUNT_THE_OLD_SET,
-  /** A primary that has asked for a handover goes on after a timeout. */
+  /** A primary that has requested a handover resumes after a timeout. */
   HANDOVER_TIMES_OUT,
   /** The primary resyncs a member without dropping it first. */
   RESYNC_IN_PLACE

@@ -3,10 +3,7 @@ package dev.trimaran.cache.cluster.proof;
 import dev.trimaran.cache.cluster.table.Member;
 import dev.trimaran.cache.cluster.table.Version;
 
-/**
- * What travels between a primary and a replica. It names the incarnation numbers of both ends, and
- * the epoch.
- */
+/** A message between a primary and a replica. It carries both incarnation numbers and the epoch. */
 record ModelFrame(Member from, Member to, int epoch, Body body) {
 
   sealed interface Body {}

@@ -5,7 +5,7 @@ import dev.trimaran.cache.cluster.table.Member;
 import java.util.List;
 import java.util.Optional;
 
-/** What must hold in every state. */
+/** The invariants that must hold in every state. */
 final class ModelInvariants {
 
   enum Violation {

@@ -49,7 +49,7 @@ record ModelLog(List<Effect> effects) {
     return versionAt(position());
   }
 
-  /** Whether this log has passed through a version, so that a replica can go on from there. */
+  /** Whether this log contains a version, so that a replica can resume from that version. */
   boolean knows(long version) {
     int position = (int) Version.position(version);
     return position <= position() && versionAt(position) == version;

@@ -32,7 +32,7 @@ record ModelNode(
     return new ModelNode(member, ModelLog.EMPTY, true, 0, 0, null);
   }
 
-  /** A later epoch ends its own time as primary, and the numbers of resyncs begin anew. */
+  /** A later epoch ends this node's role as primary and resets the resync numbers. */
   ModelNode promise(int epoch) {
     return epoch <= promised ? this : new ModelNode(member, log, isComplete, epoch, 0, null);
   }

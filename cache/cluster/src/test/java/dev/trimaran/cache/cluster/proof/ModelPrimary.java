@@ -68,10 +68,7 @@ record ModelPrimary(
     return row.inSync().contains(member) || asked.contains(member);
   }
 
-  /**
-   * What it knows of an incarnation. A later incarnation of a node has nothing of what an earlier
-   * one had.
-   */
+  /** The known state of an incarnation. A new incarnation inherits no data from an earlier one. */
   Replica replica(Member member) {
     Replica replica = replicas.get(ModelNode.index(member));
     return replica.run() < member.run() ? new Replica(member.run(), 0, 0) : replica;

@@ -32,7 +32,7 @@ record ModelState(
     }
   }
 
-  /** What clients have seen. No rule reads it; the invariants do. */
+  /** The results that clients have observed. Only the invariants read them. */
   record Seen(List<Reply> replies, boolean hasStaleRead) {}
 
   /** The first acknowledgement of a write. */

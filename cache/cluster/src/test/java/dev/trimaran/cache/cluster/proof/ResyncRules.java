@@ -5,8 +5,8 @@ import dev.trimaran.cache.cluster.proof.ModelPrimary.Replica;
 import dev.trimaran.cache.cluster.table.Member;
 
 /**
- * A resync replaces the contents of a replica. Between its beginning and its end the replica is a
- * mixture that nobody can use, which the model writes as an empty log.
+ * A resync replaces the contents of a replica. Until it completes, the replica is inconsistent and
+ * unusable, which the model represents as an empty log.
  */
 final class ResyncRules {
 
@@ -44,7 +44,7 @@ final class ResyncRules {
         : replica;
   }
 
-  /** Writes go on meanwhile, so the replica ends with the primary's contents of a later moment. */
+  /** Writes continue during a resync, so the replica receives a later state of the primary. */
   static void thePrimaryEndsAResync(ModelSteps steps) {
     steps.forEachPrimary((node, primary) -> {
       for (ModelNode replica : steps.state.nodes()) {

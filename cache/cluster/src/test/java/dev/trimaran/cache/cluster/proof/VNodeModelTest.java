@@ -214,7 +214,7 @@ class VNodeModelTest {
 
   /** No planted bug reaches these two invariants, so states that are made up prove them. */
   @Test
-  void theOtherInvariantsRefuseWhatTheyShould() {
+  void invariantsRejectHandcraftedInvalidStates() {
     ModelState first = new VNodeModel(ModelBounds.of("nodes=2"), ModelBug.NONE).first();
     ModelNode a = first.nodes().get(0);
     ModelNode b = first.nodes().get(1);

@@ -39,7 +39,7 @@ final class WritingRules {
     });
   }
 
-  /** A replica whose last effect is unknown to the primary cannot go on, and needs a resync. */
+  /** A replica whose last effect is unknown to the primary cannot resume and needs a resync. */
   static ModelNode applyEffect(ModelNode replica, ModelFrame.Next next) {
     return replica.isComplete() && replica.log().version() == next.after()
         ? replica.with(replica.log().plus(next.effect()))

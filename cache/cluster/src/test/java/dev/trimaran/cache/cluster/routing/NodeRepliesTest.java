@@ -41,7 +41,7 @@ final class NodeRepliesTest {
   }
 
   @Test
-  void logsAreMergedNewestFirstAndCutToTheCount() {
+  void logsAreMergedNewestFirstAndTruncatedToTheCount() {
     assertThat(merge("ACL LOG 2", "*2\r\n" + denial(1) + denial(30), "*1\r\n" + denial(4)))
         .isEqualTo("*2\r\n" + denial(1) + denial(4));
     assertThat(merge("SLOWLOG GET 2", "*2\r\n" + slow(9) + slow(1), "*1\r\n" + slow(5)))

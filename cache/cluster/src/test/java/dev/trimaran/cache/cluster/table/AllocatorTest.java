@@ -113,7 +113,7 @@ class AllocatorTest {
   }
 
   @Test
-  void theReplicasOfANodeLieOnSeveralOthers() {
+  void theReplicasOfANodeAreSpreadOverSeveralOtherNodes() {
     List<List<String>> plan = Allocator.plan(NEW_RING, equalNodes(10), 2);
     for (NodeFacts node : equalNodes(10)) {
       var sharing = plan.stream().filter(row -> row.contains(node.name())).flatMap(List::stream);
@@ -183,14 +183,14 @@ class AllocatorTest {
   }
 
   @Test
-  void theHeaviestNodeHoldsEachVirtualNodeOnce() {
+  void theHeaviestNodeHoldsEachShardOnce() {
     List<NodeFacts> nodes = List.of(node("a", "", 1), node("b", "", 1), node("c", "", 100));
     assertThat(copies(grown(nodes, 2), nodes)).containsExactly(128, 128, 256);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3, 4})
-  void replicasLieInAsManyZonesAsThereAre(int copies) {
+  void replicasSpanAsManyZonesAsPossible(int copies) {
     List<NodeFacts> nodes =
         IntStream.range(0, 9).mapToObj(i -> node(name(i), "zone" + i / 3, 1)).toList();
     List<List<String>> plan = grown(nodes, copies);
@@ -199,7 +199,7 @@ class AllocatorTest {
   }
 
   @Test
-  void zonesComeBeforeShares() {
+  void zoneDiversityTakesPrecedenceOverBalance() {
     List<NodeFacts> nodes =
         List.of(node("a", "east", 1), node("b", "east", 1), node("c", "west", 1));
     assertThat(copies(grown(nodes, 2), nodes)).containsExactly(128, 128, 256);
@@ -207,7 +207,7 @@ class AllocatorTest {
   }
 
   @Test
-  void theReplicasOfAnUnshardedClusterStay() {
+  void theReplicasOfAnUnshardedClusterDoNotMove() {
     List<NodeFacts> nodes =
         List.of(node("d", "east", 1), node("c", "east", 1), node("a", "west", 100));
     assertThat(Allocator.plan(List.of(List.of("d", "c")), nodes, 2))
@@ -227,7 +227,7 @@ class AllocatorTest {
   }
 
   @Test
-  void withoutNodesNobodyHoldsAnything() {
+  void aPlanWithoutNodesAssignsNoShards() {
     assertThat(Allocator.plan(grown(equalNodes(2), 2), List.of(), 2)).isEqualTo(NEW_RING);
   }
 

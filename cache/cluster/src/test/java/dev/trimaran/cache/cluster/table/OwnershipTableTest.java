@@ -82,12 +82,12 @@ class OwnershipTableTest {
   }
 
   @Test
-  void aNodeWithOtherVirtualNodesCannotJoin() {
+  void aNodeWithADifferentShardCountCannotJoin() {
     changesNothing(new Join(facts("c"), 0, 0, new RingShape(new Slots(1), 2, 3)));
   }
 
   @Test
-  void eachStartGetsANewIncarnationAndEndsTheOneBefore() {
+  void aRestartSupersedesThePreviousIncarnation() {
     changesNothing(join("a", 0));
     changesNothing(join("c", 1));
     changes(join("a", 1));
@@ -111,7 +111,7 @@ class OwnershipTableTest {
     "LEAVING, ACTIVE LOST",
     "LOST, ''"
   })
-  void aStateLeadsToCertainOthers(State from, String allowed) {
+  void onlyAllowedNodeStateTransitionsAreApplied(State from, String allowed) {
     OwnershipTable start = table.apply(new SetState(A, from));
     for (State next : State.values()) {
       table = start;
@@ -125,13 +125,13 @@ class OwnershipTableTest {
   }
 
   @Test
-  void aLostNodeDoesNotRun() {
+  void aLostNodeIsNotReportedAsRunning() {
     changes(new SetState(A, State.LOST));
     assertThat(table.running(A)).isNull();
   }
 
   @Test
-  void eachRowOfACommandSucceedsOrFailsByItself() {
+  void eachRowOfACommandSucceedsOrFailsIndependently() {
     changes(rows(Map.of(0, OWNED)));
     Row takenOver = OWNED.withPrimary(B);
     changes(rows(Map.of(0, takenOver, 1, takenOver, 2, OWNED, Slots.SHARDED, OWNED)));
@@ -139,14 +139,14 @@ class OwnershipTableTest {
   }
 
   @Test
-  void ofTwoChangesOfOneRowTheFirstWins() {
+  void theFirstOfTwoConflictingRowUpdatesWins() {
     changes(rows(Map.of(7, OWNED)));
     changes(rows(Map.of(7, OWNED.withSet(List.of(A)))));
     changesNothing(rows(Map.of(7, OWNED.withPrimary(B))));
   }
 
   @Test
-  void aNodeIsForgottenOnlyWithoutShareAndSets() {
+  void aNodeIsForgottenOnlyWhenLeavingAndNoLongerAnInSyncReplica() {
     changesNothing(new Forget(B));
     changes(rows(Map.of(9, OWNED)));
     changes(new SetState(B, State.LEAVING));
@@ -161,7 +161,7 @@ class OwnershipTableTest {
   }
 
   @Test
-  void aPlanReplacesTheOneThatItNames() {
+  void aNewPlanMustMatchThePlanVersionAndTheShardCount() {
     List<List<String>> plan = Collections.nCopies(Slots.SHARDED, List.of("b", "a"));
     changesNothing(new SetPlan(1, plan));
     changesNothing(new SetPlan(0, plan.subList(0, 1)));
@@ -179,7 +179,7 @@ class OwnershipTableTest {
 
   @ParameterizedTest
   @CsvSource({"1, 1, 1", "2, 2, 1", "3, 2, 2", "4, 3, 2", "5, 3, 3"})
-  void theFencedMembersMeetEveryQuorum(int members, int quorum, int toFence) {
+  void theFencedMembersIntersectEveryQuorum(int members, int quorum, int toFence) {
     List<Member> set = IntStream.rangeClosed(1, members).mapToObj(i -> new Member("a", i)).toList();
     assertThat(Row.quorum(set)).isEqualTo(quorum);
     assertThat(new Row(1, 1, A, set).toFence()).isEqualTo(toFence);

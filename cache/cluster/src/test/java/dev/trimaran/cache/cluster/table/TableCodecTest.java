@@ -67,7 +67,7 @@ class TableCodecTest {
   }
 
   @Test
-  void commandsAndTablesComeBackAsTheyWere() throws DecodeException {
+  void commandsAndTablesRoundTrip() throws DecodeException {
     OwnershipTable table = OwnershipTable.EMPTY;
     for (TableCommand command : COMMANDS) {
       assertThat(TableCodec.decodeTable(TableCodec.encode(table))).isEqualTo(table);
@@ -77,7 +77,7 @@ class TableCodecTest {
   }
 
   @Test
-  void aShardedTableComesBackAsItWas() throws DecodeException {
+  void aShardedTableRoundTrips() throws DecodeException {
     RingShape shape = new RingShape(new Slots(Slots.SHARDED), 2, 3);
     OwnershipTable table = OwnershipTable.EMPTY;
     for (String name : List.of("a", "b", "c")) {
