@@ -55,7 +55,7 @@ class BrokenDecidersTest {
           JsonEvents.of(Shared.class, Paid.class, Shipped.class, Refunded.class));
 
   @Test
-  void anEventThatTheStateCannotTakeIsNotWritten() {
+  void doesNotAppendAnEventThatCannotBeAppliedToTheState() {
     store.handle("cake", CAKE, 4);
     assertThatThrownBy(() -> store.handle("cake", CAKE, 0)).isInstanceOf(ArithmeticException.class);
     assertThatThrownBy(() -> store.decide(Query.types(Shared.class), CAKE, 0))
@@ -70,7 +70,7 @@ class BrokenDecidersTest {
     throw reason.get();
   }
 
-  /** Ships what is paid, and pays back when that is refused. */
+  /** Ships a paid order, and refunds it if the shipment is rejected. */
   private static ProcessDefinition<Integer, Paid> shipping(Supplier<?> step) {
     Decider<Input<Paid>, Integer, Action> shipping =
         Decider.of(
@@ -119,7 +119,7 @@ class BrokenDecidersTest {
 
   @ParameterizedTest
   @MethodSource("mistakes")
-  void aProgrammingErrorIsNoRefusal(Supplier<?> mistake) throws Exception {
+  void aProgrammingErrorMakesTheProcessStuckUntilARetry(Supplier<?> mistake) throws Exception {
     store.append("order", ExpectedRevision.ANY, List.of(new Paid("1")));
     List<Stuck> reported = new ArrayList<>();
     try (var worker = store.worker(shipping(mistake)).onStuck(reported::add)) {
@@ -149,7 +149,7 @@ class BrokenDecidersTest {
 
   @ParameterizedTest
   @MethodSource("refusals")
-  void whatAnApplicationThrowsIsARefusal(Supplier<?> refusal) throws Exception {
+  void anApplicationExceptionRejectsTheCommand(Supplier<?> refusal) throws Exception {
     store.append("order", ExpectedRevision.ANY, List.of(new Paid("1")));
     try (var worker = store.worker(shipping(refusal))) {
       run(worker);
@@ -159,7 +159,7 @@ class BrokenDecidersTest {
   }
 
   @Test
-  void aStepThatTheProcessCannotTakeIsNotWritten() throws Exception {
+  void doesNotAppendAStepThatCannotBeAppliedToTheProcess() throws Exception {
     store.append("order", ExpectedRevision.ANY, List.of(new Paid("1")));
     for (int divisor : new int[] {0, 1}) {
       Decider<Input<Paid>, Integer, Action> counting =

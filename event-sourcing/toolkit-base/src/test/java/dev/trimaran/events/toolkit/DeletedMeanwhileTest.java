@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** Commands are decided on the stream as it is now, whatever is taken away while they are. */
+/** Commands are decided on the current stream despite concurrent deletions and truncations. */
 class DeletedMeanwhileTest {
 
   private static final String STREAM = "account-1";
@@ -27,7 +27,7 @@ class DeletedMeanwhileTest {
 
   record Balance(int amount) {}
 
-  /** Gives few events at a time, and lets others be faster before a read. */
+  /** Returns small pages, and runs a concurrent write before a chosen read. */
   private static final class SlowLog extends ForwardingEventLog {
 
     int pageSize = Read.MAX_EVENTS;
@@ -65,7 +65,7 @@ class DeletedMeanwhileTest {
     pay(1);
   }
 
-  /** Pays out what is there; the first decision is overtaken by others. */
+  /** Pays out at most the balance. A concurrent write conflicts with the first decision. */
   private Decider<Integer, Balance, Paid> account(Runnable overtaking) {
     return Decider.of(
         new Balance(0),
@@ -83,7 +83,7 @@ class DeletedMeanwhileTest {
   }
 
   @Test
-  void aCommandIsDecidedAnewWithoutTheEventsOfADeletedStream() {
+  void retriesACommandOnTheNewStateAfterAConcurrentDeletion() {
     pay(60, 40);
 
     assertThatThrownBy(() -> store.handle(STREAM, account(this::beginAnew), 50))
@@ -93,7 +93,7 @@ class DeletedMeanwhileTest {
   }
 
   @Test
-  void aCommandIsDecidedAnewWithoutEventsThatWereCutOff() {
+  void retriesACommandOnTheNewStateAfterAConcurrentTruncation() {
     pay(60, 40);
     Runnable closingTheBooks =
         () -> {
@@ -106,7 +106,7 @@ class DeletedMeanwhileTest {
   }
 
   @Test
-  void aCommandThatWasOvertakenGoesOnFromASnapshotOnlyWhileItsStreamStands() {
+  void aRetriedCommandIgnoresTheSnapshotOfADeletedStream() {
     EventStore keeping = store.keeping(Snapshots.of(Balance.class, SnapshotPolicy.EXPLICIT));
     pay(60, 40);
     assertThat(keeping.snapshot(STREAM, account(() -> {}))).isTrue();
@@ -116,7 +116,7 @@ class DeletedMeanwhileTest {
   }
 
   @Test
-  void aCommandOfADeletedStreamIsNotTakenForDone() {
+  void doesNotDeduplicateACommandAgainstADeletedStream() {
     UUID command = UUID.randomUUID();
     pay(100);
     store.handle(STREAM, account(() -> {}), 50, command);
@@ -131,7 +131,7 @@ class DeletedMeanwhileTest {
   }
 
   @Test
-  void aStreamThatIsDeletedBetweenTwoPagesIsReadFromItsNewBeginning() {
+  void restartsAReadIfTheStreamIsRecreatedBetweenPages() {
     pay(1, 2, 3, 4, 5);
     slow.pageSize = 2;
     slow.interruptedRead = 2;
@@ -141,7 +141,7 @@ class DeletedMeanwhileTest {
   }
 
   @Test
-  void eventsThatFillAPageEachAreAllTakenIn() {
+  void appliesAllEventsWithOneEventPerPage() {
     pay(1, 2, 3, 4, 5);
     slow.pageSize = 1;
 

@@ -31,7 +31,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** Commands are decided on what has happened, whoever else decides at the same time. */
+/** Commands are decided on all earlier events, even with concurrent writers. */
 class EventStoreTest {
 
   sealed interface Seating {
@@ -55,7 +55,7 @@ class EventStoreTest {
               .tagged(Seating.Booked.class, booked -> List.of("show:" + booked.show())));
 
   @Test
-  void aCommandIsDecidedOnWhatHasHappened() {
+  void decidesACommandOnTheStateFromEarlierEvents() {
     Decision<Integer, Seating> first = store.handle("show-1", SEATS, new Book("1", 7));
     Decision<Integer, Seating> second = store.handle("show-1", SEATS, new Book("1", 8));
 
@@ -66,7 +66,7 @@ class EventStoreTest {
   }
 
   @Test
-  void aCommandThatComesAgainIsCarriedOutOnce() {
+  void executesADuplicateCommandOnce() {
     UUID id = UUID.randomUUID();
 
     store.handle("show-1", SEATS, new Book("1", 7), id);
@@ -84,7 +84,7 @@ class EventStoreTest {
   }
 
   @Test
-  void aBoundaryOfTagsIsAsExactAsAStream() throws Exception {
+  void aTagQuerySerializesConcurrentDecisions() throws Exception {
     Query show = Query.types(Seating.class).tags("show:1");
     book(seat -> () -> store.decide(show, SEATS, new Book("1", seat)));
     assertThat(store.state("show-1", SEATS)).isEqualTo(5);
@@ -107,7 +107,7 @@ class EventStoreTest {
   }
 
   @Test
-  void whoMayNotRetryIsToldOfTheConflict() {
+  void throwsAConflictIfRetriesAreDisabled() {
     var rival =
         Decider.<Book, Integer, Seating>of(
             0,
@@ -125,7 +125,7 @@ class EventStoreTest {
   }
 
   @Test
-  void aQueryOfNothingInParticularDependsOnEverything() throws Exception {
+  void anEmptyQuerySerializesConcurrentDecisions() throws Exception {
     var everything = new Query(List.of());
     book(seat -> () -> store.decide(everything, SEATS, new Book("1", seat)));
     assertThat(store.state("show-1", SEATS)).isEqualTo(5);
@@ -138,7 +138,7 @@ class EventStoreTest {
   }
 
   @Test
-  void whatAnEventHasBecomeDecidesWhetherABoundaryHasIt() {
+  void aQueryMatchesTheUpcastTypeOfAnEvent() {
     JsonEvents events =
         JsonEvents.of(Door.class)
             .split(
@@ -172,7 +172,7 @@ class EventStoreTest {
   // ---- context
 
   @Test
-  void whatACommandBringsAboutBelongsTogether() {
+  void theEventsOfOneCommandShareACorrelationId() {
     var pair =
         Decider.<Book, Integer, Seating>of(
             0,
@@ -189,7 +189,7 @@ class EventStoreTest {
   }
 
   @Test
-  void aTraceIsCarriedOnWhenItIsOne() {
+  void keepsOnlyAValidTraceParent() {
     String trace = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
     assertThat(EventContext.NONE.withTraceParent(trace).traceParent()).contains(trace);
     for (String invalid :

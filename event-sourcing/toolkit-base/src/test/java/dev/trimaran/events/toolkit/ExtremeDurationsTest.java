@@ -24,7 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The longest duration means "without end" everywhere, and the most negative one "at once". */
+/** The maximum duration always means "forever", and the minimum means "immediately". */
 class ExtremeDurationsTest {
 
   record Rung(String bell) {}
@@ -39,7 +39,7 @@ class ExtremeDurationsTest {
   }
 
   @Test
-  void ofSubscriptions() throws Exception {
+  void subscriptionsAcceptExtremeDurations() throws Exception {
     var subscription = new Subscription(store.log(), EventQuery.ALL, 0);
     assertThat(subscription.next(LONG_AGO).events()).isEmpty();
     ring();
@@ -49,7 +49,7 @@ class ExtremeDurationsTest {
   }
 
   @Test
-  void ofProjections() throws Exception {
+  void projectionsAcceptExtremeDurations() throws Exception {
     var database = new JdbcDatabase("jdbc:h2:mem:extreme;DB_CLOSE_DELAY=-1");
     var projector =
         Projector.of(
@@ -71,7 +71,7 @@ class ExtremeDurationsTest {
   }
 
   @Test
-  void ofProcesses() throws Exception {
+  void processesAcceptExtremeDurations() throws Exception {
     List<String> expired = new ArrayList<>();
     Decider<Input<Rung>, Integer, Action> waiting =
         Decider.of(

@@ -22,7 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Processes that go on for long. */
+/** Tests the cost and the limits of long-running processes. */
 class ProcessLimitsTest {
 
   private final ManualClock clock = new ManualClock(Instant.parse("2026-01-01T00:00:00Z"));
@@ -61,7 +61,7 @@ class ProcessLimitsTest {
   }
 
   @Test
-  void anInputCostsTheSameHoweverManyCameBefore() throws Exception {
+  void readsAConstantNumberOfStepsPerInput() throws Exception {
     try (var worker = store.worker(THIRD, clock)) {
       pay(99);
       settle(worker);
@@ -74,7 +74,7 @@ class ProcessLimitsTest {
   }
 
   @Test
-  void aProcessWhoseStreamWasDeletedBeginsAnew() throws Exception {
+  void aProcessRestartsAfterItsStreamIsDeleted() throws Exception {
     try (var worker = store.worker(THIRD, clock)) {
       pay(2);
       settle(worker);
@@ -88,7 +88,7 @@ class ProcessLimitsTest {
     }
   }
 
-  /** A process is stuck for a reason, and goes on under the default limits. */
+  /** Asserts that a process gets stuck, and that it resumes under the default limits. */
   private void assertStuck(ProcessLimits limits, int payments, String reason) throws Exception {
     try (var worker = store.worker(THIRD.limits(limits), clock)) {
       pay(payments);
@@ -108,12 +108,12 @@ class ProcessLimitsTest {
   }
 
   @Test
-  void aProcessHasSoManySteps() throws Exception {
+  void aProcessGetsStuckAtTheStepLimit() throws Exception {
     assertStuck(new ProcessLimits(4, 9), 6, "process 1 has reached the limit of 4 steps: raise");
   }
 
   @Test
-  void aProcessHasSoManyDeadlines() throws Exception {
+  void aProcessGetsStuckAtTheDeadlineLimit() throws Exception {
     assertStuck(
         new ProcessLimits(9, 1), 3, "process 1 would have 2 pending deadlines, but the limit is 1");
   }

@@ -61,7 +61,7 @@ class ProcessListenerTest {
           .follows(Paid.class, Paid::order);
 
   @Test
-  void aWorkerReportsHowFarItIsAndWhatIsStuck() throws Exception {
+  void aWorkerReportsItsProgressAndStuckProcesses() throws Exception {
     store.append("orders", ExpectedRevision.ANY, List.of(new Paid("1"), new Paid("bad")));
     try (var worker = store.worker(SHIPPING)) {
       while (worker.runOnce(Duration.ZERO)) {}
@@ -74,7 +74,7 @@ class ProcessListenerTest {
   }
 
   @Test
-  void aWorkerThatCannotReadReportsIt() throws Exception {
+  void aWorkerReportsAFailedRead() throws Exception {
     log.answersNoQuery = true;
     try (var unused = store.worker(SHIPPING).start()) {
       assertThat(heard.take()).isEqualTo("shipping failed: no leader");

@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** What a worker leaves undone is done by the next one, and nothing is taken for a repeat. */
+/** The next worker completes unfinished work, and does not mistake it for a duplicate. */
 class ProcessRecoveryTest {
 
   private final ManualClock clock = new ManualClock(Instant.parse("2026-01-01T00:00:00Z"));
@@ -49,7 +49,7 @@ class ProcessRecoveryTest {
     }
   }
 
-  /** The worker is gone without a word, and another takes its place when it is missed. */
+  /** Simulates a crash: another worker becomes active after the lease expires. */
   private void crash(ProcessDefinition<Integer, OrderEvent> definition)
       throws InterruptedException {
     worker = store.worker(definition, clock);
@@ -77,14 +77,14 @@ class ProcessRecoveryTest {
   // ---- deadlines
 
   @Test
-  void theCommandsOfAnExpiredDeadlineAreCarriedOutAfterACrash() throws Exception {
+  void executesTheCommandsOfAnExpiredDeadlineAfterACrash() throws Exception {
     expireInVain(EventLogException.Kind.UNAVAILABLE);
     crash(OrderProcess.PAYMENT);
     assertThat(store.read("order-1")).containsExactly(new Placed("1"), new Cancelled("1"));
   }
 
   @Test
-  void theCommandsOfAnExpiredDeadlineAreCarriedOutAfterTheWorkerWasClosedTwice() throws Exception {
+  void executesTheCommandsOfAnExpiredDeadlineAfterTwoRestarts() throws Exception {
     expireInVain(EventLogException.Kind.UNAVAILABLE);
     worker.close();
     worker = store.worker(OrderProcess.PAYMENT, clock);
@@ -98,7 +98,7 @@ class ProcessRecoveryTest {
   }
 
   @Test
-  void theCommandsOfAnExpiredDeadlineAreCarriedOutByARetry() throws Exception {
+  void executesTheCommandsOfAnExpiredDeadlineOnRetry() throws Exception {
     expireInVain(EventLogException.Kind.DENIED);
     crash(OrderProcess.PAYMENT);
     assertThat(worker.stuck()).hasSize(1);
@@ -108,7 +108,7 @@ class ProcessRecoveryTest {
   }
 
   @Test
-  void aTakeoverThatFailsMidwayForgetsNoDeadline() throws Exception {
+  void keepsDeadlinesIfAHandoverFailsMidway() throws Exception {
     order("1", new Order.Place("1"));
     settle();
     worker.close();
@@ -142,7 +142,7 @@ class ProcessRecoveryTest {
   }
 
   @Test
-  void aRetryTellsOfDeadlinesBeforeLaterEvents() throws Exception {
+  void aRetryDeliversDeadlinesBeforeLaterEvents() throws Exception {
     worker = store.worker(OrderProcess.BROKEN, clock);
     order(OrderProcess.POISON, new Order.Place(OrderProcess.POISON));
     clock.advance(Duration.ofHours(25));
@@ -171,7 +171,7 @@ class ProcessRecoveryTest {
   }
 
   @Test
-  void twoKindsOfProcessesAnswerTheSameEvent() throws Exception {
+  void twoProcessDefinitionsReactToTheSameEvent() throws Exception {
     order("1", new Order.Place("1"));
     worker = store.worker(answering("till", new Order.Pay("1")), clock);
     settle();
@@ -182,7 +182,7 @@ class ProcessRecoveryTest {
   }
 
   @Test
-  void aCommandThatHasBecomeTwoIsCarriedOutWhole() throws Exception {
+  void executesBothPartsOfACommandThatAnUpcasterSplits() throws Exception {
     order("1", new Order.Place("1"));
     worker = store.worker(answering("till", new Order.Ship("1")), clock);
     log.failing = "order-1";
@@ -216,13 +216,13 @@ class ProcessRecoveryTest {
   }
 
   @Test
-  void onlyTheNewestProgressIsKeptWhateverFailsAtFirst() throws Exception {
+  void retriesAFailedMetadataWriteForTheCheckpointStream() throws Exception {
     order("1", new Order.Place("1"));
     log.failing = "$$process:payment";
     try {
       settle();
     } catch (EventLogException e) {
-      // The next turn goes on.
+      // The next iteration retries.
     }
     log.failing = "none";
     settle();

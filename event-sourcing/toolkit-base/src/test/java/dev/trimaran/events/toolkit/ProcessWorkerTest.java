@@ -31,7 +31,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Processes react once to everything, whatever is cut short, repeated or broken. */
+/** Processes react once to each input despite crashes, redeliveries and failures. */
 @Tag("jdk")
 class ProcessWorkerTest {
 
@@ -63,7 +63,7 @@ class ProcessWorkerTest {
     }
   }
 
-  /** The worker is gone without a word, and another takes its place when it is missed. */
+  /** Simulates a crash: another worker becomes active after the lease expires. */
   private void crash(ProcessDefinition<Integer, OrderEvent> definition)
       throws InterruptedException {
     worker = worker(definition);
@@ -85,15 +85,14 @@ class ProcessWorkerTest {
   }
 
   @Test
-  void eventsThatComeAgainChangeNothing() throws Exception {
+  void redeliveredEventsHaveNoEffect() throws Exception {
     place("1");
     pay("1");
     place("2");
     settle();
     long written = memory.read(Read.stream("order-1")).last();
 
-    memory.delete(
-        "process:payment", ExpectedRevision.ANY); // Nobody remembers how far the work was.
+    memory.delete("process:payment", ExpectedRevision.ANY); // Discards the checkpoint.
     worker = worker(OrderProcess.PAYMENT);
     settle();
     clock.advance(Duration.ofDays(2));
@@ -104,7 +103,7 @@ class ProcessWorkerTest {
   }
 
   @Test
-  void aCommandThatWasCutShortIsCarriedOutLaterAndOnce() throws Exception {
+  void executesACommandOnceAfterFailedAppends() throws Exception {
     place("1");
     settle();
     pay("1");
@@ -119,7 +118,7 @@ class ProcessWorkerTest {
   }
 
   @Test
-  void aRefusedCommandIsToldToTheProcess() throws Exception {
+  void notifiesTheProcessOfARejectedCommand() throws Exception {
     place(OrderProcess.TOO_HEAVY);
     pay(OrderProcess.TOO_HEAVY);
     settle();
@@ -133,9 +132,9 @@ class ProcessWorkerTest {
             new Cancelled(OrderProcess.TOO_HEAVY));
   }
 
-  /** Its process has reacted to the refusal, so it must not take effect when it comes again. */
+  /** The process has reacted to the rejection, so a replay must not execute the command. */
   @Test
-  void aCommandThatWasRefusedOnceStaysRefusedThoughItWouldBeAcceptedNow() throws Exception {
+  void aRejectedCommandStaysRejectedOnReplay() throws Exception {
     worker = worker(OrderProcess.HASTY);
     place("1");
     settle();
@@ -147,7 +146,7 @@ class ProcessWorkerTest {
   }
 
   @Test
-  void whatFollowsBelongsToWhatBeganIt() throws Exception {
+  void propagatesTheCorrelationIdAndTraceThroughADeadline() throws Exception {
     EventContext outer = EventContext.NONE.withCorrelationId("visit 9").withTraceParent(TRACE);
     outer.call(() -> store.handle("order-1", OrderProcess.ORDER, new Order.Place("1")));
     settle();
@@ -180,11 +179,11 @@ class ProcessWorkerTest {
   }
 
   @Test
-  void aDeadlineThatWasDueInTheMeantimeComesBeforeLaterEvents() throws Exception {
+  void deliversAnOverdueDeadlineBeforeLaterEvents() throws Exception {
     place("1");
     settle();
     clock.advance(Duration.ofHours(25));
-    pay("1"); // Too late, but before anybody looked.
+    pay("1"); // After the deadline, but before the worker has processed it.
     settle();
     assertThat(store.read("order-1"))
         .containsExactly(new Placed("1"), new Paid("1"), new Cancelled("1"));
@@ -212,10 +211,10 @@ class ProcessWorkerTest {
     assertThat(store.read("order-1")).containsExactly(new Placed("1"), new Cancelled("1"));
   }
 
-  // ---- what is broken
+  // ---- failures
 
   @Test
-  void aProcessThatCannotBeToldWaitsAndOthersGoOn() throws Exception {
+  void aStuckProcessDoesNotBlockOtherProcesses() throws Exception {
     worker = worker(OrderProcess.BROKEN);
     place(OrderProcess.POISON);
     place("2");
@@ -232,7 +231,7 @@ class ProcessWorkerTest {
         });
     assertThat(worker.retry(OrderProcess.POISON)).isFalse();
 
-    crash(OrderProcess.PAYMENT); // A version that can.
+    crash(OrderProcess.PAYMENT); // Deploys the fixed version.
     assertThat(store.read("order-" + OrderProcess.POISON)).hasSize(2);
     assertThat(worker.retry(OrderProcess.POISON)).isTrue();
     assertThat(store.read("order-" + OrderProcess.POISON))
@@ -241,7 +240,7 @@ class ProcessWorkerTest {
   }
 
   @Test
-  void anEventThatCannotBeReadHoldsUpItsStreamAlone() throws Exception {
+  void anUnreadableEventBlocksOnlyItsStream() throws Exception {
     var broken =
         new ProposedEvent(
             UUID.randomUUID(),
@@ -262,7 +261,7 @@ class ProcessWorkerTest {
   }
 
   @Test
-  void aProcessThatGoesRoundInCirclesIsStopped() throws Exception {
+  void stopsAProcessInAnEndlessRejectionLoop() throws Exception {
     worker = worker(OrderProcess.STUBBORN);
     place("1");
     settle();
@@ -275,7 +274,7 @@ class ProcessWorkerTest {
   // ---- several workers
 
   @Test
-  void oneOfSeveralWorkersIsAtWork() throws Exception {
+  void onlyOneWorkerIsActiveAtATime() throws Exception {
     settle();
     var standby = worker(OrderProcess.PAYMENT);
     place("1");
@@ -288,7 +287,7 @@ class ProcessWorkerTest {
   }
 
   @Test
-  void aWorkerThatWasTakenForDeadFindsOut() throws Exception {
+  void aWorkerBecomesInactiveAfterLosingItsLease() throws Exception {
     settle();
     var other = worker(OrderProcess.PAYMENT);
     assertThat(other.runOnce(Duration.ZERO)).isFalse();

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** Snapshots forget a forgotten subject too. */
+/** Erasing a subject also erases its data in snapshots. */
 class SnapshotsOfPeopleTest {
 
   record Moved(String to) {}
@@ -58,7 +58,7 @@ class SnapshotsOfPeopleTest {
         List.of());
   }
 
-  /** The log after a subject was forgotten. */
+  /** The log after a subject was erased. */
   private EventLog without(String person) {
     return (EventLog)
         Proxy.newProxyInstance(
@@ -93,7 +93,7 @@ class SnapshotsOfPeopleTest {
   }
 
   @Test
-  void aSnapshotIsForgottenWithThePersonItIsAbout() {
+  void erasingASubjectErasesItsSnapshot() {
     move("ada", "Elm Street");
     assertThat(over(log).snapshot("home-1", HOME)).isTrue();
     assertThat(over(log).state("home-1", HOME)).isEqualTo(new Address("Elm Street"));

@@ -39,7 +39,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
-/** Snapshots save reading and change nothing else, whatever has become of them or the stream. */
+/** Snapshots reduce reads and never change the state, even if they are stale or corrupt. */
 class SnapshotsTest {
 
   record Deposited(int amount) {}
@@ -50,10 +50,10 @@ class SnapshotsTest {
     record Used(int balance, int deposits) implements Account {}
   }
 
-  /** Says nothing of what it holds. */
+  /** A state whose component has no specific type. */
   record Loose(Object total) {}
 
-  /** The state of another version of the application, which has another name for the same. */
+  /** The state in another version of the application, with a renamed component. */
   private static final class Other {
     record Account(int total) {}
   }
@@ -123,7 +123,7 @@ class SnapshotsTest {
   }
 
   @Test
-  void aLongStreamIsReadFromItsSnapshotOn() {
+  void readsOnlyTheEventsAfterTheSnapshot() {
     deposit(100);
     assertThat(log.eventsReadBy(() -> store.handle("account-1", ACCOUNT, 1)))
         .isLessThanOrEqualTo(12);
@@ -146,7 +146,7 @@ class SnapshotsTest {
   }
 
   @Test
-  void aSnapshotCanBeDueByBytesOrAskedFor() {
+  void takesASnapshotAtAByteThresholdOrOnRequest() {
     deposit(9);
     assertThat(snapshots()).isEmpty();
     EventStore bytes =
@@ -162,7 +162,7 @@ class SnapshotsTest {
   }
 
   @Test
-  void onlyTheNewestSnapshotIsKeptWhateverFailsAtFirst() {
+  void retriesAFailedMetadataWriteForTheSnapshotStream() {
     var failing = new FailingLog(memory);
     EventStore store =
         EventStore.over(failing, JsonEvents.of(Deposited.class))
@@ -179,7 +179,7 @@ class SnapshotsTest {
   }
 
   @Test
-  void aStreamThatWasDeletedAndBegunAnewHasNothingOfItsOldState() {
+  void aRecreatedStreamIgnoresItsOldSnapshot() {
     deposit(20);
     memory.delete("account-1", ExpectedRevision.ANY);
     stateIs(new Account.Empty());
@@ -271,7 +271,7 @@ class SnapshotsTest {
   }
 
   @Test
-  void aSnapshotOfAnotherSchemaIsPassedOver() {
+  void ignoresASnapshotOfAnotherSchema() {
     deposit(20);
     EventStore other =
         plain.keeping(Snapshots.of(Other.Account.class, SnapshotPolicy.everyEvents(10)));
@@ -285,7 +285,7 @@ class SnapshotsTest {
   }
 
   @Test
-  void aDamagedSnapshotIsPassedOver() {
+  void ignoresACorruptSnapshot() {
     deposit(20);
     String kept = snapshots().getFirst().stream();
     for (String damage : List.of("{\"state\":{\"kind\":\"Us", "{}", "")) {
@@ -303,7 +303,7 @@ class SnapshotsTest {
   }
 
   @Test
-  void aSnapshotOfALaterReleaseIsPassedOver() {
+  void ignoresASnapshotOfALaterRelease() {
     deposit(20);
     assertThat(store.snapshot("account-1", ACCOUNT)).isTrue();
     RecordedEvent kept = snapshots().getLast();
@@ -328,7 +328,7 @@ class SnapshotsTest {
   }
 
   @Test
-  void aStateThatWouldComeBackOtherwiseIsNotKept() {
+  void doesNotSnapshotAStateThatChangesInARoundTrip() {
     Decider<Integer, Loose, Deposited> loose =
         Decider.of(
             new Loose(0L),
@@ -342,7 +342,7 @@ class SnapshotsTest {
   }
 
   @Test
-  void snapshotsAndAppendsAtTheSameTimeDoNotDisturbEachOther() throws Exception {
+  void concurrentSnapshotsAndAppendsKeepTheStateCorrect() throws Exception {
     EventStore always = plain.keeping(Snapshots.of(Account.class, SnapshotPolicy.everyEvents(1)));
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       List<Future<?>> all = new ArrayList<>();
@@ -357,10 +357,10 @@ class SnapshotsTest {
     stateIs(new Account.Used(100, 100));
   }
 
-  // ---- commands that come again
+  // ---- duplicate commands
 
   @Test
-  void aCommandIsKnownAlthoughItsEventsLieBeforeTheSnapshot() {
+  void deduplicatesACommandThatPrecedesTheSnapshot() {
     UUID id = UUID.randomUUID();
     store.handle("account-1", ACCOUNT, 1, id);
     deposit(30);
@@ -371,7 +371,7 @@ class SnapshotsTest {
   }
 
   @Test
-  void aCommandThatTheSnapshotForgotIsLookedForInTheStream() {
+  void deduplicatesACommandWhoseIdWasEvictedFromTheSnapshot() {
     UUID id = UUID.randomUUID();
     store.handle("account-1", ACCOUNT, 1, id);
     List<ProposedEvent> others = new ArrayList<>();

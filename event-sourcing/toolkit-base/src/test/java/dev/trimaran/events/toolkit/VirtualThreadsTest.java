@@ -33,7 +33,7 @@ class VirtualThreadsTest {
   private final JsonEvents events = JsonEvents.of(OrderEvent.class);
 
   @Test
-  void processWorkersThatWaitForTheLog() throws Exception {
+  void blockedProcessWorkersDoNotPinCarrierThreads() throws Exception {
     var answered = new CompletableFuture<Boolean>();
     EventLog slow =
         new ForwardingEventLog(memory) {
@@ -51,7 +51,7 @@ class VirtualThreadsTest {
   }
 
   @Test
-  void subscribersThatWaitForEvents() throws Exception {
+  void blockedSubscribersDoNotPinCarrierThreads() throws Exception {
     EventStore store = EventStore.over(memory, events);
 
     assertAllStart(

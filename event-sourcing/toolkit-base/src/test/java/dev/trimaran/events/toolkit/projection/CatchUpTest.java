@@ -17,9 +17,9 @@ class CatchUpTest {
 
   @TempDir private Path directory = Path.of("");
 
-  /** There is nothing for the projection, so all that is written is how far it is. */
+  /** No event matches the projection, so only the checkpoint is written. */
   @Test
-  void aLastCheckpointWhoseAnswerWasLostIsItsOwn() throws Exception {
+  void finishesAfterTheResponseToTheLastCheckpointIsLost() throws Exception {
     var bank = new Bank();
     bank.append("account-ann", new Opened("ann"));
     var commits = new AtomicInteger(Integer.MIN_VALUE);
@@ -32,7 +32,7 @@ class CatchUpTest {
 
               @Override
               public void after() throws SQLException {
-                if (commits.incrementAndGet() == 2) { // the first looks where it is
+                if (commits.incrementAndGet() == 2) { // the first reads the position
                   throw new SQLTransientConnectionException("the answer is lost");
                 }
               }

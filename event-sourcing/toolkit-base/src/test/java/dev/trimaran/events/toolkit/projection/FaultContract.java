@@ -24,18 +24,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Under fire, a read model equals the fold of the log, each effect is there once, and readers
- * notice nothing.
- */
+/** Despite faults, a read model matches the log, effects occur once, and reads succeed. */
 abstract class FaultContract extends DeploymentContract {
 
-  /** Events that arrive during a rebuild: it ends when they do, if it was slower than them. */
+  /** Limits the appends during a rebuild, so that even a slow rebuild finishes. */
   private static final int MAX = 10_000;
 
-  /**
-   * All effects, each of which must be there once: the deposits of each account by their number.
-   */
+  /** Asserts that each deposit of each account has produced exactly one effect. */
   private void assertEachEffectOnce() {
     List<String> payloads = new ArrayList<>();
     var keys = new HashSet<String>();
@@ -57,7 +52,7 @@ abstract class FaultContract extends DeploymentContract {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Tag("seeded")
-  void workersThatDieAroundTheirCommitsApplyEachEventOnce(long seed) throws Exception {
+  void appliesEachEventOnceDespiteCrashesAroundCommits(long seed) throws Exception {
 
     var random = new Random(seed);
     var left = new AtomicInteger(12);
@@ -129,7 +124,7 @@ abstract class FaultContract extends DeploymentContract {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Tag("seeded")
-  void readersNoticeNothingOfARebuildWhileEventsArrive(long seed) throws Exception {
+  void aRebuildDuringAppendsDoesNotAffectReaders(long seed) throws Exception {
     var random = new Random(seed);
     Projector projector = projector();
     var stop = new AtomicBoolean();
@@ -184,7 +179,7 @@ abstract class FaultContract extends DeploymentContract {
   }
 
   @Test
-  void aRebuildThatFailsLeavesAllAsItWas() throws Exception {
+  void aFailedRebuildLeavesTheReadModelUnchanged() throws Exception {
     Projector projector = projector();
     Projection broken =
         Bank.BALANCES.on(
@@ -210,7 +205,7 @@ abstract class FaultContract extends DeploymentContract {
   }
 
   @Test
-  void aRebuildWithTheFaultMendedHasTheEffectsThatWereMissing() throws Exception {
+  void aRebuildWithAFixedHandlerProducesTheMissingEffects() throws Exception {
     Projector projector = projector();
     var cured = new AtomicBoolean();
     Projection fixed =
@@ -234,7 +229,7 @@ abstract class FaultContract extends DeploymentContract {
   }
 
   @Test
-  void whatTheNewVersionLacksIsNotShownForEver() throws Exception {
+  void aRebuildDropsTablesThatTheNewVersionOmits() throws Exception {
     Projection first = Bank.BALANCES.schema("CREATE TABLE {totals} (amount BIGINT NOT NULL)");
     long last = bank.deposit("ann", 1);
     try (var running = projector().inline(first)) {
@@ -251,7 +246,7 @@ abstract class FaultContract extends DeploymentContract {
   }
 
   @Test
-  void aProjectionWhoseNameWasTakenBeginsWhenItIsFree() throws Exception {
+  void aProjectionStartsOnceAConflictingTableIsDropped() throws Exception {
     long last = bank.deposit("ann", 1);
     try (Connection db = database().getConnection()) {
       Dialect.execute(db, "CREATE TABLE balances (somebody INT)");
@@ -274,7 +269,7 @@ abstract class FaultContract extends DeploymentContract {
   }
 
   @Test
-  void aTableOfAnotherProjectionIsLeftAlone() throws Exception {
+  void rejectsATableThatBelongsToAnotherProjection() throws Exception {
     long last = bank.deposit("ann", 1);
     try (var running = projector().inline(Bank.BALANCES)) {
       assertThat(running.await(last, LONG)).isTrue();

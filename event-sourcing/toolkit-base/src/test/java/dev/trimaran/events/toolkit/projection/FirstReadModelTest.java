@@ -55,7 +55,7 @@ class FirstReadModelTest {
         "jdbc:sqlite:",
         "jdbc:sqlite:file:gone?mode=memory&cache=shared"
       })
-  void aDatabaseThatIsGoneWithItsConnectionIsRefused(String url) throws Exception {
+  void rejectsAnInMemoryDatabaseThatConnectionsDoNotShare(String url) throws Exception {
     bank.deposit("ann", 1);
     var database = new JdbcDatabase(url);
     try (var running = projector(database).inline(Bank.BALANCES)) {
@@ -68,7 +68,7 @@ class FirstReadModelTest {
   }
 
   @Test
-  void aDatabaseInMemoryThatStaysIsAsGoodAsAFile() throws Exception {
+  void supportsASharedInMemoryDatabase() throws Exception {
     var database = new JdbcDatabase("jdbc:h2:mem:firstreadmodel;DB_CLOSE_DELAY=-1");
     try (var running = projector(database).async(Bank.BALANCES, 2)) {
       assertThat(running.await(bank.deposit("ann", 1, 2), ProjectionContract.LONG)).isTrue();
@@ -80,7 +80,7 @@ class FirstReadModelTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"jdbc:sqlite:%s/values.db", "jdbc:h2:%s/values"})
-  void anOptionalValueIsItsValueOrNull(String url) throws Exception {
+  void bindsAnOptionalAsItsValueOrNull(String url) throws Exception {
     var database = new JdbcDatabase(url.replace("%s", directory.toString()));
     List<List<Object>> read = new ArrayList<>();
     Projection values =
@@ -121,7 +121,7 @@ class FirstReadModelTest {
   }
 
   @Test
-  void anAmountInSqlHasAllItsDigits() {
+  void aDecimalParameterKeepsItsPrecision() {
     for (String amount : List.of("0.123456789012345678", "4.90", "-10", "1E+3")) {
       var event =
           new ProposedEvent(
@@ -140,7 +140,7 @@ class FirstReadModelTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void whoRunsAProjectionHearsThatAStreamIsLeftOut(boolean inline) throws Exception {
+  void reportsAQuarantinedStreamToTheApplication(boolean inline) throws Exception {
     Projection poisoned =
         Projection.named("poisoned")
             .on(

@@ -26,9 +26,9 @@ final class H2ProjectionTest extends FaultContract {
         "jdbc:h2:" + directory.resolve("read-models") + ";DB_CLOSE_DELAY=-1;LOCK_TIMEOUT=5000");
   }
 
-  /** Row 18 of the failure catalogue: what is behind a slow event is applied, and not yet told. */
+  /** Events after a slow event are applied, but the reported position excludes them. */
   @Test
-  void thePositionIsThatBeforeTheFirstEventThatIsNotApplied() throws Exception {
+  void thePositionDoesNotPassTheFirstUnappliedEvent() throws Exception {
     var held = new CountDownLatch(1);
     var release = new CountDownLatch(1);
     Projection slow =

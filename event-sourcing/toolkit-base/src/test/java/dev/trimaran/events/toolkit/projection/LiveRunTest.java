@@ -12,7 +12,7 @@ class LiveRunTest {
   @TempDir private Path directory = Path.of("");
 
   @Test
-  void anEffectThatNobodyWouldDeliverIsRefused() throws Exception {
+  void aLiveProjectionRejectsEffects() throws Exception {
     var bank = new Bank();
     var database = new JdbcDatabase("jdbc:sqlite:" + directory.resolve("live.db"));
     Projection mail =

@@ -13,7 +13,7 @@ class OutboxTest {
   @TempDir private Path directory = Path.of("");
 
   @Test
-  void whoIsToldToEndWhileHeDeliversEnds() throws Exception {
+  void anInterruptStopsTheDeliveryOfEffects() throws Exception {
     var bank = new Bank();
     var database = new JdbcDatabase("jdbc:sqlite:" + directory.resolve("outbox.db"));
     Projector projector = Projector.of(bank.log, Bank.EVENTS, database);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which failures of a database pass by themselves. */
+/** Tests which database failures are permanent and which are transient. */
 class PermanentFailureTest {
 
   @ParameterizedTest
@@ -31,12 +31,12 @@ class PermanentFailureTest {
     "HYT00, false, H2: a lock was not had in time",
     "90020, false, H2: another process has the file",
   })
-  void theStateOfAFailureTells(String state, boolean permanent, String what) {
+  void classifiesAFailureByItsSqlState(String state, boolean permanent, String what) {
     assertThat(Projector.isPermanent(new SQLException(what, state))).as(what).isEqualTo(permanent);
   }
 
   @Test
-  void whatAPoolHasWaitedForInVainTells() {
+  void classifiesAPoolTimeoutByItsCause() {
     var wrong = new SQLException("password authentication failed", "28P01");
     var away = new SQLException("connection refused", "08001");
     for (SQLException cause : new SQLException[] {wrong, away}) {
@@ -46,7 +46,7 @@ class PermanentFailureTest {
   }
 
   @Test
-  void whatIsNoFaultOfTheDatabaseDoesNotLast() {
+  void classifiesAFailureWithoutASqlStateByItsType() {
     assertThat(Projector.isPermanent(new IllegalStateException("no leader"))).isFalse();
     assertThat(Projector.isPermanent(new SQLTransientException("try again"))).isFalse();
     assertThat(Projector.isPermanent(new ProjectionException("rebuild it"))).isTrue();

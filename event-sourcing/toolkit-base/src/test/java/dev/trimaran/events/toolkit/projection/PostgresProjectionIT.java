@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Projections into PostgreSQL, and what only a server can do to them. */
+/** Tests projections on PostgreSQL, including cases that need a database server. */
 final class PostgresProjectionIT extends FaultContract {
 
   @TempDir private static Path directory = Path.of("");
@@ -52,9 +52,9 @@ final class PostgresProjectionIT extends FaultContract {
     return Objects.requireNonNull(database);
   }
 
-  /** It holds the locks that its successor needs; the server ends it. */
+  /** The owner holds locks that its successor needs, so the server terminates its session. */
   @Test
-  void anOwnerThatIsPausedWithinItsTransactionIsEnded() throws Exception {
+  void aStandbyReplacesAnOwnerThatIsPausedInATransaction() throws Exception {
     long last = bank.deposit("ann", 1, 2, 3);
     var armed = new AtomicBoolean();
     var paused = new CountDownLatch(1);
@@ -88,9 +88,9 @@ final class PostgresProjectionIT extends FaultContract {
     assertThat(Bank.shown(database())).isEqualTo(bank.expected());
   }
 
-  /** Whoever reads for long keeps the swap waiting, and not the readers behind it. */
+  /** A long read delays the swap, but later readers must not queue behind the swap. */
   @Test
-  void aSwapStepsBackFromAReaderThatStays() throws Exception {
+  void aSwapWaitsForALongTransactionWithoutBlockingOtherReaders() throws Exception {
     Projector projector = projector();
     try (var running = projector.inline(Bank.BALANCES);
         Connection reader = database().getConnection()) {

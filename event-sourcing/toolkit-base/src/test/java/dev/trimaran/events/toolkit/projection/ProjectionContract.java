@@ -29,7 +29,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 
-/** What projections promise, on each database. */
+/** The contract of projections, which is tested on each database. */
 abstract class ProjectionContract {
 
   static final Duration LONG = Await.TIMEOUT;
@@ -46,7 +46,7 @@ abstract class ProjectionContract {
   }
 
   @Test
-  void whoHasWrittenInlineSeesItAtOnce() throws Exception {
+  void anInlineProjectionProvidesReadYourWrites() throws Exception {
     try (var running = projector().inline(Bank.BALANCES)) {
       assertThat(running.await(bank.deposit("ann", 5), LONG)).isTrue();
       assertThat(Bank.shown(database())).containsEntry("ann", 5L);
@@ -68,7 +68,7 @@ abstract class ProjectionContract {
   }
 
   @Test
-  void anyNumberOfWorkersKeepsTheOrderOfEachStreamAndGoesOnWhereOthersStopped() throws Exception {
+  void keepsStreamOrderAcrossRestartsWithDifferentWorkerCounts() throws Exception {
     for (int workers : new int[] {1, 3, 2}) {
       try (var running = projector().async(Bank.BALANCES, workers)) {
         long last = 0;
@@ -83,7 +83,7 @@ abstract class ProjectionContract {
 
   // ---- quarantine
 
-  /** Cannot deal with the amount 13 until it is cured. */
+  /** Returns a projection that fails on the amount 13 until the flag is set. */
   private static Projection superstitious(AtomicBoolean cured) {
     return Bank.BALANCES.on(
         Deposited.class,
@@ -96,7 +96,7 @@ abstract class ProjectionContract {
   }
 
   @Test
-  void anEventThatFailsHoldsUpItsStreamAloneAndARetryGoesOnInOrder() throws Exception {
+  void aFailedEventBlocksOnlyItsStreamAndARetryResumesInOrder() throws Exception {
     var cured = new AtomicBoolean();
     Projection projection = superstitious(cured);
     Projector projector = projector();
@@ -123,7 +123,7 @@ abstract class ProjectionContract {
   }
 
   @Test
-  void anErrorOfAHandlerIsTheFailureOfItsEventAlone() throws Exception {
+  void anErrorInAHandlerQuarantinesOnlyItsStream() throws Exception {
     Projection projection =
         Bank.BALANCES.on(
             Deposited.class,
@@ -143,7 +143,7 @@ abstract class ProjectionContract {
   }
 
   @Test
-  void whoMeetsWithAnErrorLetsOthersTakeOver() throws Exception {
+  void aStandbyReplacesAnOwnerThatFailsWithAnError() throws Exception {
     long last = bank.deposit("ann", 1);
     var met = new CountDownLatch(1);
     EventLog broken =
@@ -163,7 +163,7 @@ abstract class ProjectionContract {
   }
 
   @Test
-  void anEventThatFailsMayBeLeftOut() throws Exception {
+  void aFailedEventCanBeSkipped() throws Exception {
     Projection projection = superstitious(new AtomicBoolean());
     Projector projector = projector();
     try (var running = projector.inline(projection)) {
@@ -207,7 +207,7 @@ abstract class ProjectionContract {
   }
 
   @Test
-  void effectsOfEventsWithTheSameIdInTwoStreamsHaveKeysOfTheirOwn() throws Exception {
+  void equalEventIdsInTwoStreamsProduceDistinctEffectKeys() throws Exception {
     ProposedEvent event =
         Bank.EVENTS.write(UUID.randomUUID(), new Deposited("ann", 1, 1), EventContext.NONE);
     for (String stream : List.of("account-ann", "copy-of-ann")) {
@@ -225,7 +225,7 @@ abstract class ProjectionContract {
   // ---- others
 
   @Test
-  void aLiveProjectionOutlivesErrorsAndRefusals() throws Exception {
+  void aLiveProjectionSurvivesHandlerErrorsAndDeniedReads() throws Exception {
     var reads = new AtomicInteger();
     EventLog refusing =
         FaultyLog.over(
@@ -256,7 +256,7 @@ abstract class ProjectionContract {
   }
 
   @Test
-  void aLiveProjectionSeesWhatHappensFromNowOn() throws Exception {
+  void aLiveProjectionReceivesOnlyNewEvents() throws Exception {
     bank.deposit("ann", 1);
     BlockingQueue<Long> seen = new LinkedBlockingQueue<>();
     Projection watch =
@@ -271,7 +271,7 @@ abstract class ProjectionContract {
   }
 
   @Test
-  void anotherVersionWaitsForTheRebuildAndTheColumnsMayChange() throws Exception {
+  void aNewVersionRequiresARebuildAndMayChangeColumns() throws Exception {
     Projector projector = projector();
     long last = bank.deposit("ann", 1);
     try (var running = projector.inline(Bank.BALANCES)) {
@@ -296,7 +296,7 @@ abstract class ProjectionContract {
   }
 
   @Test
-  void aResetForgetsAll() throws Exception {
+  void aResetRemovesTheProjectionAndReplaysTheLog() throws Exception {
     try (var running = projector().inline(Bank.BALANCES)) {
       assertThat(running.await(bank.deposit("ann", 1), LONG)).isTrue();
       assertThat(Projector.reset(database(), "balances")).isTrue();
@@ -308,7 +308,7 @@ abstract class ProjectionContract {
   }
 
   @Test
-  void whoOwnedAProjectionBeforeItsResetCannotWriteToTheNewOne() throws Exception {
+  void aResetFencesTheFormerOwner() throws Exception {
     try (var former = projector().inline(Bank.BALANCES);
         var heir = projector().inline(Bank.BALANCES)) {
       assertThat(former.await(bank.deposit("ann", 1), LONG)).isTrue();
@@ -339,7 +339,7 @@ abstract class ProjectionContract {
   }
 
   @Test
-  void whoStandsByDoesNotTrustAReadModelAheadOfItsLog() throws Exception {
+  void aStandbyRejectsAReadModelAheadOfItsLog() throws Exception {
     var restored = new Bank();
     long last = restored.deposit("ann", 1);
     try (var owner = projector().async(Bank.BALANCES)) {
@@ -358,7 +358,7 @@ abstract class ProjectionContract {
   }
 
   @Test
-  void ofTwoRebuildsNoneRemovesWhatTheOtherHasPutIntoUse() throws Exception {
+  void aCompetingRebuildDoesNotDropTheActiveGeneration() throws Exception {
     var registry = new ProjectionRegistry(InstantSource.system(), QUICK.lease());
     var generations =
         new TableGenerations(

@@ -56,7 +56,7 @@ class ProjectionListenerTest {
   }
 
   @Test
-  void aProjectionReportsHowFarItIs() throws Exception {
+  void aProjectionReportsItsProgressAndLag() throws Exception {
     long last = bank.deposit("ann", 1, 2);
     try (var running = projector(1).inline(Bank.BALANCES)) {
       assertThat(running.await(last, ProjectionContract.LONG)).isTrue();
@@ -71,7 +71,7 @@ class ProjectionListenerTest {
   }
 
   @Test
-  void aFailureAndTheStreamThatWaitsAreReported() throws Exception {
+  void reportsAFailureAndItsQuarantinedStream() throws Exception {
     Projection broken =
         Bank.BALANCES.on(
             Deposited.class,
@@ -114,7 +114,7 @@ class ProjectionListenerTest {
   }
 
   @Test
-  void aLiveProjectionReportsToo() throws Exception {
+  void aLiveProjectionReportsItsProgress() throws Exception {
     Projection watch = Projection.named("watch").on(Deposited.class, (event, db) -> {});
     try (var unused = projector(100).live(watch)) {
       bank.deposit("ann", 1, 2);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Streams that come out of quarantine while something goes wrong. */
+/** Tests retries of quarantined streams under faults. */
 final class QuarantineRetryTest {
 
   private static final String STREAM = "account-bad";
@@ -68,7 +68,7 @@ final class QuarantineRetryTest {
     return Projector.of(log, Bank.EVENTS, database(), ProjectionContract.QUICK, clock);
   }
 
-  /** A node that knows only the first events of a stream, unless it must ask the others. */
+  /** A lagging node, whose local reads return only the first events of a stream. */
   private EventLog lagging(int known) {
     return (EventLog)
         Proxy.newProxyInstance(
@@ -87,14 +87,14 @@ final class QuarantineRetryTest {
   }
 
   @Test
-  void aNodeThatLagsLosesNoEventThatWaits() throws Exception {
+  void aRetryOnALaggingNodeAppliesAllQuarantinedEvents() throws Exception {
     projector(lagging(6)).retry(Bank.BALANCES, STREAM);
 
     assertThat(Bank.shown(database())).isEqualTo(bank.expected());
   }
 
   @Test
-  void theLeaseIsProlongedForAsLongAsItTakes() {
+  void renewsTheLeaseDuringASlowRetry() {
     List<Long> left = new ArrayList<>();
     Projection slow =
         handling((event, db) -> {
@@ -109,7 +109,7 @@ final class QuarantineRetryTest {
   }
 
   @Test
-  void onlyAnEventThatHasFailedIsLeftOut() throws Exception {
+  void onlyAFailedEventCanBeSkipped() throws Exception {
     Projection cutOff =
         handling((event, db) -> {
           if (event.amount() == 5) {
@@ -133,7 +133,7 @@ final class QuarantineRetryTest {
 
   // ---- streams that lost events meanwhile
 
-  /** Others write as well, and the read model is brought up to them. */
+  /** Appends more events and waits for the read model to catch up. */
   private void goOn(String account, long... amounts) throws Exception {
     try (var running = projector(bank.log).inline(Bank.BALANCES)) {
       assertThat(running.await(bank.deposit(account, amounts), ProjectionContract.LONG)).isTrue();
@@ -150,7 +150,7 @@ final class QuarantineRetryTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 100})
-  void eventsOfADeletedStreamAreDealtWithWhenTheyWaited(int batch) throws Exception {
+  void retriesTheQuarantinedEventsOfADeletedStream(int batch) throws Exception {
     goOn("good", 7, 8);
     bank.log.delete(STREAM, ExpectedRevision.ANY);
     goOn("good", 9);
@@ -160,7 +160,7 @@ final class QuarantineRetryTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 100})
-  void eventsOfAStreamThatWasBegunAnewAreDealtWithInOrder(int batch) throws Exception {
+  void retriesTheEventsOfARecreatedStreamInOrder(int batch) throws Exception {
     bank.log.delete(STREAM, ExpectedRevision.ANY);
     goOn("good", 7);
     goOn("bad", 8, 9);
@@ -170,14 +170,14 @@ final class QuarantineRetryTest {
 
   @ParameterizedTest
   @ValueSource(longs = {5, 7, 100})
-  void eventsThatWereCutOffAreDealtWithWhenTheyWaited(long before) throws Exception {
+  void retriesTheQuarantinedEventsOfATruncatedStream(long before) throws Exception {
     bank.log.truncate(STREAM, before);
 
     retriedAsARebuildWould(Bank.BALANCES, ProjectionContract.QUICK);
   }
 
   @Test
-  void aStreamThatIsDeletedDuringItsRetryIsDealtWithToItsEnd() throws Exception {
+  void aRetryCompletesIfItsStreamIsDeletedConcurrently() throws Exception {
     Projection deleting =
         handling((event, db) -> {
           if (event.amount() == 4) {
@@ -197,9 +197,9 @@ final class QuarantineRetryTest {
     }
   }
 
-  /** What is found among the events of all streams may lie far apart. */
+  /** The events of one stream may be far apart in the global log. */
   @Test
-  void theLeaseIsProlongedWhileNothingIsFound() throws Exception {
+  void renewsTheLeaseWhileScanningUnrelatedEvents() throws Exception {
     goOn("good", 1, 2, 3, 4, 5, 6, 7, 8);
     goOn("bad", 9);
     bank.log.delete(STREAM, ExpectedRevision.ANY);

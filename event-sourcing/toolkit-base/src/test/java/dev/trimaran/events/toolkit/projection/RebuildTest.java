@@ -15,14 +15,14 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class RebuildTest {
 
-  /** More than may be left when the projection is taken. */
+  /** Exceeds the lag at which a rebuild may acquire the projection. */
   private static final int MANY = 2100;
 
   @TempDir private Path directory = Path.of("");
 
-  /** As much arrives as it deals with, and each look at the clock is a minute after the last. */
+  /** Events arrive as fast as they are applied, and each clock read adds a minute. */
   @Test
-  void oneThatNeverComesCloserIsGivenUp() throws Exception {
+  void abortsARebuildThatCannotCatchUp() throws Exception {
     var database = new JdbcDatabase("jdbc:sqlite:" + directory.resolve("read-models.db"));
     var bank = new Bank();
     var minutes = new AtomicLong();

@@ -45,7 +45,7 @@ class ReportingRunTest {
 
   @Test
   @Tag("slow")
-  void theOwnerReportsPositionAndQuarantineAndItsEnd() throws Exception {
+  void onlyTheOwnerReportsPositionQuarantineAndShutdown() throws Exception {
     Projection broken =
         Bank.BALANCES.on(
             Deposited.class,
@@ -65,14 +65,14 @@ class ReportingRunTest {
   }
 
   @Test
-  void oneWithoutItsDatabaseReportsThatItFails() throws Exception {
+  void reportsFailingIfTheDatabaseIsUnavailable() throws Exception {
     try (var unused = projector("absent/a.db", heard::add).async(Bank.BALANCES)) {
       hear("balances", State.FAILING, -1, 0);
     }
   }
 
   @Test
-  void aLiveOneReportsToo() throws Exception {
+  void aLiveProjectionReportsItsPosition() throws Exception {
     Projection watch = Projection.named("watch").on(Deposited.class, (event, db) -> {});
     try (var unused = projector("a.db", heard::add).live(watch)) {
       hear("watch", State.RUNNING, bank.deposit("ann", 1, 2) + 1, 0);
@@ -80,7 +80,7 @@ class ReportingRunTest {
   }
 
   @Test
-  void reportsThatHangAndFailDisturbNothing() throws Exception {
+  void aBlockedOrFailedReportDoesNotAffectTheProjection() throws Exception {
     var answered = new CompletableFuture<Boolean>();
     Consumer<ProjectionReport> store =
         report -> {

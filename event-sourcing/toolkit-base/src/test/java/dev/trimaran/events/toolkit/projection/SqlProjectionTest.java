@@ -16,7 +16,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A read model from a text alone. */
+/** Tests read models that are defined only in SQL. */
 class SqlProjectionTest {
 
   private static final String TEXT =
@@ -57,7 +57,7 @@ class SqlProjectionTest {
   }
 
   @Test
-  void anEventOfAForgottenPersonIsPassedOver() throws Exception {
+  void skipsAnEventOfAnErasedSubject() throws Exception {
     var bank = new Bank();
     var database = new JdbcDatabase("jdbc:sqlite:" + directory.resolve("forgotten.db"));
     Projector projector = Projector.of(bank.log, Bank.EVENTS, database);
@@ -122,14 +122,14 @@ class SqlProjectionTest {
   }
 
   @Test
-  void whatIsNoDescriptionIsRefused() {
+  void rejectsSqlWithoutAProjectionDirective() {
     assertThatThrownBy(() -> SqlProjection.parse("SELECT 1"))
         .isInstanceOf(ProjectionException.class)
         .hasMessageContaining("-- projection NAME");
   }
 
   @Test
-  void aTableWithoutItsBracesIsTheViewOfOthers() {
+  void rejectsAWriteToATableNameWithoutBraces() {
     assertThatThrownBy(() -> TableNames.physical("DELETE FROM totals", List.of("totals"), 1))
         .isInstanceOf(ProjectionException.class)
         .hasMessageContaining("write {totals} instead of totals");

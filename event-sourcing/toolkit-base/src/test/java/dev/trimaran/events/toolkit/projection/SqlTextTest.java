@@ -88,7 +88,7 @@ class SqlTextTest {
         "-- on A~-- projection other | a file can define only one projection",
         "-- on A; | double quotes around a type"
       })
-  void aMistakeInAFileIsNamed(String lines, String reason) {
+  void rejectsAnInvalidFileWithTheReason(String lines, String reason) {
     assertThatThrownBy(() -> SqlProjection.parse("-- projection p\n" + lines.replace('~', '\n')))
         .isInstanceOf(ProjectionException.class)
         .hasMessageContaining(reason);

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/** Applications go on with all that they have kept when they are brought to this release. */
+/** Data that earlier releases have stored remains usable after an upgrade. */
 class ReleasedDataTest {
 
   /** The commits of releases 0.1.0 to 0.5.0. */
@@ -38,7 +38,7 @@ class ReleasedDataTest {
 
   private static final BigDecimal SUM = new BigDecimal("6.023456789012345678");
 
-  /** What an amount lost in a snapshot. */
+  /** Tolerance for the precision that an amount lost in a snapshot. */
   private static final BigDecimal TINY = new BigDecimal("1E-14");
 
   @TempDir private Path directory = Path.of("");
@@ -52,7 +52,7 @@ class ReleasedDataTest {
 
   @ParameterizedTest
   @FieldSource("RELEASES")
-  void eventsAreAsTheyWere(String release) throws Exception {
+  void readsTheEventsOfEarlierReleases(String release) throws Exception {
     List<Object> read =
         EventStore.over(ReleasedData.log(release), JsonEvents.of(Event.class)).read("samples");
     assertThat(read).hasSameSizeAs(Samples.ALL);
@@ -65,7 +65,7 @@ class ReleasedDataTest {
 
   @ParameterizedTest
   @FieldSource("RELEASES")
-  void eventsGoThroughNewSteps(String release) throws Exception {
+  void upcastsTheEventsOfEarlierReleases(String release) throws Exception {
     JsonEvents json = JsonEvents.of(Event.class);
     for (Event event : Samples.ALL) {
       json = json.changed(event.getClass().getSimpleName(), 1, data -> data.put("seen", true));
@@ -83,13 +83,13 @@ class ReleasedDataTest {
 
   @ParameterizedTest
   @FieldSource("RELEASES")
-  void aSnapshotIsUsedAndOneThatHasChangedAmountsIsNot(String release) throws Exception {
+  void loadsStateFromLogsWithSnapshotsOfEarlierReleases(String release) throws Exception {
     MemoryEventLog log = ReleasedData.log(release);
     EventStore store = History.store(log);
     assertThat(store.state("purse", History.PURSE)).isEqualTo(new Purse(SUM));
     assertThat(store.state("count", History.COUNT)).isEqualTo(new Count(3, Optional.of("1.00")));
 
-    log.truncate("count", 2); // what came before is known by the snapshot alone
+    log.truncate("count", 2); // only the snapshot covers the earlier events
     assertThat(store.state("count", History.COUNT)).isEqualTo(new Count(3, Optional.of("1.00")));
     log.truncate("purse", 2);
     assertThat(store.state("purse", History.PURSE).total()).isCloseTo(SUM, within(TINY));
@@ -104,7 +104,7 @@ class ReleasedDataTest {
 
   @ParameterizedTest
   @FieldSource("RELEASES")
-  void aDeadlineThatWasSetExpires(String release) throws Exception {
+  void aDeadlineOfAnEarlierReleaseExpires(String release) throws Exception {
     EventStore store = History.store(ReleasedData.log(release));
     var clock = new ManualClock(Instant.parse("2100-01-01T00:00:00Z"));
     try (var worker = store.worker(History.DUNNING, clock)) {
@@ -120,7 +120,7 @@ class ReleasedDataTest {
   @ParameterizedTest
   @FieldSource("RELEASES")
   @Tag("slow")
-  void aReadModelGoesOn(String release) throws Exception {
+  void resumesAReadModelOfAnEarlierRelease(String release) throws Exception {
     MemoryEventLog log = ReleasedData.log(release);
     var database = new JdbcDatabase("jdbc:sqlite:" + directory.resolve("readmodel.db"));
     ReleasedData.tables(release, database);

@@ -16,7 +16,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Records become JSON and are themselves again, whenever they were written. */
+/** Tests JSON round trips of records, and the upcasting of older versions. */
 @Tag("jdk")
 class JsonEventsTest {
 
@@ -44,9 +44,7 @@ class JsonEventsTest {
 
   private static final JsonEvents EVENTS = JsonEvents.of(Order.class);
 
-  /**
-   * Three versions of {@code Placed}, a type with another name, one that was two things at once.
-   */
+  /** Upcasters for three versions of {@code Placed}, a renamed type and a split type. */
   private static final JsonEvents TODAY =
       EVENTS
           .changed("Ordered", 1, data -> data.set("customer", data.remove("client")))
@@ -84,7 +82,7 @@ class JsonEventsTest {
   }
 
   @Test
-  void recordsAndSealedTypesInsideComeBack() {
+  void nestedRecordsAndSealedTypesSurviveARoundTrip() {
     comesBack(EVENTS, new Order.Placed("ada", "EUR", List.of(new Line("pen", 2))));
     comesBack(EVENTS, new Order.Paid(new Method.Card("1234"), Optional.empty()));
     comesBack(
@@ -93,7 +91,7 @@ class JsonEventsTest {
   }
 
   @Test
-  void aSealedComponentSaysItsKindAndTheEventItselfDoesNot() {
+  void writesAKindFieldForASealedComponentButNotForTheEvent() {
     var paid = new Order.Paid(new Method.Card("1234"), Optional.empty());
     ProposedEvent written = EVENTS.write(UUID.randomUUID(), paid, EventContext.NONE);
     assertThat(new String(written.data(), StandardCharsets.UTF_8))
@@ -101,15 +99,15 @@ class JsonEventsTest {
   }
 
   @Test
-  void fieldsThatNobodyKnowsAreIgnored() {
+  void ignoresUnknownFields() {
     assertThat(EVENTS.read(recorded("Sent", 1, "{\"carrier\":\"post\",\"colour\":\"red\"}")))
         .containsExactly(new Order.Sent("post"));
   }
 
-  // ---- what has changed since
+  // ---- schema evolution
 
   @Test
-  void anEventOfThreeVersionsAgoGoesThroughAllSteps() {
+  void upcastsAnOldEventThroughAllVersions() {
     var today = new Order.Placed("ada", "EUR", List.of());
     assertThat(TODAY.read(recorded("Ordered", 1, "{\"client\":\"ada\",\"lines\":[]}")))
         .containsExactly(today);
@@ -120,14 +118,14 @@ class JsonEventsTest {
   }
 
   @Test
-  void anEventCanHaveBecomeSeveralOrNone() {
+  void anUpcasterCanSplitOrDropAnEvent() {
     assertThat(TODAY.read(recorded("Shipped", 1, "{\"carrier\":\"post\"}")))
         .containsExactly(new Order.Packed(1), new Order.Sent("post"));
     assertThat(TODAY.read(recorded("Viewed", 1, "{}"))).isEmpty();
   }
 
   @Test
-  void queriesAskForFormerTypesToo() {
+  void queriesIncludeFormerTypeNames() {
     assertThat(TODAY.typesOf(Order.Placed.class)).containsExactly("Placed", "Ordered");
     assertThat(TODAY.typesOf(Order.Sent.class)).containsExactly("Sent", "Shipped");
     assertThat(TODAY.knows("Ordered")).isTrue();
@@ -137,7 +135,7 @@ class JsonEventsTest {
   }
 
   @Test
-  void anUnknownTypeIsAnErrorUnlessTheApplicationSaysOtherwise() {
+  void rejectsAnUnknownTypeUnlessConfiguredToIgnoreIt() {
     RecordedEvent lost = recorded("Lost", 1, "{}");
     assertThatThrownBy(() -> TODAY.read(lost))
         .isInstanceOf(SerializationException.class)
@@ -146,7 +144,7 @@ class JsonEventsTest {
   }
 
   @Test
-  void anEventOfAForgottenPersonIsPassedOverOrWhatTheApplicationSays() {
+  void skipsAnErasedEventUnlessAReplacementIsConfigured() {
     RecordedEvent forgotten = shredded("Ordered", "{\"$subject\":\"ada\",\"$shredded\":true}");
     assertThat(TODAY.read(forgotten)).isEmpty();
     var nobody = new Order.Placed("order-1", "EUR", List.of());
@@ -172,7 +170,7 @@ class JsonEventsTest {
   }
 
   @Test
-  void anEventOfANewerApplicationIsAnError() {
+  void rejectsAnEventOfANewerVersion() {
     assertThatThrownBy(() -> TODAY.read(recorded("Placed", 4, "{}")))
         .hasMessageContaining("is a Placed of version 4, but the latest known version is 3");
     assertThatThrownBy(() -> TODAY.read(recorded("Sent", 2, "{}")))
@@ -190,7 +188,7 @@ class JsonEventsTest {
   }
 
   @Test
-  void stepsThatCannotBeAreRefused() {
+  void rejectsInvalidUpcasters() {
     assertThatThrownBy(() -> TODAY.changed("Placed", 2, unused -> {}))
         .hasMessage(
             "Placed is currently at version 3, so the next upcaster must start from"
@@ -210,7 +208,7 @@ class JsonEventsTest {
   }
 
   @Test
-  void metadataSaysWhyAnEventWasWritten() {
+  void storesTheEventContextInMetadata() {
     UUID cause = UUID.randomUUID();
     EventContext context =
         EventContext.NONE

@@ -73,7 +73,7 @@ class NotationTest {
   }
 
   @Test
-  void aZoneIsItsIdAndIsReadInTheEarlierNotationToo() {
+  void writesAZoneAsItsIdAndAlsoReadsTheEarlierNotation() {
     ZoneId utc = ZoneId.of("UTC");
     var zones = new Zones(utc, Optional.of(ZoneOffset.ofHours(2)), Map.of(utc, List.of(utc)));
     String now = "{'one':'UTC','maybe':'+02:00','near':{'UTC':['UTC']}}";

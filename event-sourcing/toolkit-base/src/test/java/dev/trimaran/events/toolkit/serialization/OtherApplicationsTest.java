@@ -28,7 +28,7 @@ class OtherApplicationsTest {
     record Placed(String id) {}
   }
 
-  /** A component more in each version of the application. */
+  /** Each version of the application has added a component. */
   record Placed(
       String id, long cents, String customer, Optional<String> note, @Nullable String coupon) {}
 
@@ -57,7 +57,7 @@ class OtherApplicationsTest {
   }
 
   @Test
-  void anEventOfAnotherApplicationIsNoneOfOurs() {
+  void rejectsAnotherApplicationsEventWithTheSameTypeName() {
     for (ProposedEvent other :
         List.of(
             written(new Theatre.Placed("chair", "left")),
@@ -87,12 +87,12 @@ class OtherApplicationsTest {
         "{\"id\":\"1\",\"cents\":0,\"wrapped\":true}",
         "{\"id\":\"1\",\"wrapped\":true}"
       })
-  void anEventIsOursThatIsOlderThanSomeComponents(String data) {
+  void readsAnOlderEventWithoutTheNewerComponents(String data) {
     assertThat(read(SHOP, plain(data)).getFirst()).hasToString(BARE);
   }
 
   @Test
-  void anEventThatSaysItsClassIsOursWhateverItLacks() {
+  void acceptsMissingComponentsIfTheMetadataNamesTheClass() {
     ProposedEvent full = written(new Placed("1", 5, "ada", Optional.empty(), null));
     var older =
         new ProposedEvent(

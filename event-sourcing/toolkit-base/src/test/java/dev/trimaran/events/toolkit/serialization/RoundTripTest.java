@@ -35,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.annotation.JsonDeserialize;
 
-/** What is given is what is read, however it comes back; what cannot be is refused. */
+/** A value either survives a round trip unchanged or is rejected. */
 class RoundTripTest {
 
   enum Twins {
@@ -57,7 +57,7 @@ class RoundTripTest {
 
   record Seat(int row, String letter) {}
 
-  /** Is its text, which it can be made of. */
+  /** A value that is serialized as a string and created from that string. */
   record Iban(String text) {
     @Override
     public String toString() {
@@ -191,7 +191,7 @@ class RoundTripTest {
 
   @ParameterizedTest
   @MethodSource("equal")
-  void whatIsGivenIsWhatIsRead(Record event) {
+  void anEventSurvivesARoundTrip(Record event) {
     JsonEvents json = JsonEvents.of(event.getClass());
     ProposedEvent written = write(json, event);
     assertThat(read(json, written)).isEqualTo(event);
@@ -202,7 +202,7 @@ class RoundTripTest {
   }
 
   @Test
-  void valuesWithoutAnIdeaOfEqualityComeBackWithTheSameContent() {
+  void valuesWithoutEqualsKeepTheirContentInARoundTrip() {
     var event =
         new Gathered(
             Map.of("a", "b").values(), new ArrayDeque<>(List.of(1, 2)), Pattern.compile("a+"));
@@ -224,7 +224,7 @@ class RoundTripTest {
   record Kept(Open value) {}
 
   @Test
-  void typesThatCanNeverBeReadAreRefusedWhenTheyAreRegistered() {
+  void rejectsUnreadableTypesAtRegistration() {
     assertThatThrownBy(() -> JsonEvents.of(Task.class))
         .isInstanceOf(SerializationException.class)
         .hasMessage(
@@ -238,7 +238,7 @@ class RoundTripTest {
   record Annotated(@JsonDeserialize(as = Shut.class) Open value) {}
 
   @Test
-  void anOpenTypeIsKeptWhereAnnotationsSayItsClass() {
+  void anUnsealedTypeRequiresTypeAnnotations() {
     JsonEvents json = JsonEvents.of(Kept.class, Annotated.class);
     var event = new Annotated(new Shut(7));
     assertThat(read(json, write(json, event))).isEqualTo(event);
@@ -248,7 +248,7 @@ class RoundTripTest {
   }
 
   @Test
-  void valuesThatWouldBeReadAsOthersAreRefusedBeforeTheyAreWritten() {
+  void rejectsValuesThatWouldChangeInARoundTrip() {
     JsonEvents json = JsonEvents.of(Loose.class, Box.class);
     for (Object value :
         List.of(5L, new BigDecimal("4.90"), Instant.EPOCH, new Sku("a"), Map.of("b", 1.5f))) {
@@ -263,7 +263,7 @@ class RoundTripTest {
   }
 
   @Test
-  void aConstantIsAnEventButNothingThatAProcessKeeps() {
+  void anEnumConstantIsValidAsAnEventButNotAsProcessData() {
     JsonEvents json = JsonEvents.of(Twins.class);
     assertThat(read(json, write(json, Twins.TWO))).isEqualTo(Twins.TWO);
     assertThatThrownBy(() -> json.toJson(Twins.TWO)).hasMessageContaining("make it a record");

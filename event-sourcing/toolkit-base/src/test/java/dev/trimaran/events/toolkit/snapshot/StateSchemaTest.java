@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A state whose parts have changed is known by it, wherever those parts are. */
+/** The schema of a state changes if any nested type changes. */
 class StateSchemaTest {
 
   private static final class Before {
@@ -37,7 +37,7 @@ class StateSchemaTest {
   }
 
   @Test
-  void whatIsInListsAndArraysCounts() {
+  void theSchemaIncludesTheElementTypesOfListsAndArrays() {
     differ(Before.Plain.class, After.Plain.class);
     differ(Before.Array.class, After.Array.class);
     differ(Before.Arrays.class, After.Arrays.class);

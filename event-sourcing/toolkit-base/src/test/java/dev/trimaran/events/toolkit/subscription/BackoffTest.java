@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class BackoffTest {
 
   @Test
-  void pausesDoubleUpToTheLongestHoweverOftenItFails() {
+  void pausesDoubleUpToTheMaximumWithoutOverflow() {
     var backoff = new Backoff(Duration.ofHours(10), Duration.ofHours(50), 100);
     assertThat(backoff.pause(1)).isEqualTo(Duration.ofHours(10));
     assertThat(backoff.pause(3)).isEqualTo(Duration.ofHours(40));

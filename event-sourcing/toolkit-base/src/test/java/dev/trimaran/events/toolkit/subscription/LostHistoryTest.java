@@ -71,7 +71,8 @@ class LostHistoryTest {
     "AbC, 0, AX$Y",
     "ABCDEF, 6, ABCDEXY"
   })
-  void failsIfTheLogHasAnotherPast(String before, long from, String after) throws Exception {
+  void failsIfTheHistoryOfTheLogHasDiverged(String before, long from, String after)
+      throws Exception {
     replaceLog(before);
     var subscription = new Subscription(log, CAPITALS, from);
     subscription.next(Duration.ZERO);
@@ -84,7 +85,7 @@ class LostHistoryTest {
 
   @ParameterizedTest
   @CsvSource({"'', ''", "'', F", "'', ABCDEF", "F, ''", "E, F"})
-  void aCopyOrAScavengeIsNoLoss(String before, String after) throws Exception {
+  void continuesOnACopiedOrScavengedLog(String before, String after) throws Exception {
     replaceLog("ABCDEFg");
     scavenged = before;
     var subscription = new Subscription(log, CAPITALS, 0);

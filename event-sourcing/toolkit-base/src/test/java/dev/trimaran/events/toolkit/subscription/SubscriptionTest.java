@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** A cursor gives each event once and in order, whatever happens to the log meanwhile. */
+/** A subscription delivers each event once and in order, despite appends and outages. */
 class SubscriptionTest {
 
   private static final Duration LONG = Await.TIMEOUT;
@@ -41,7 +41,7 @@ class SubscriptionTest {
   }
 
   @Test
-  void historyGoesOverIntoThePresentWithoutLossOrRepetition() throws Exception {
+  void switchesFromCatchUpToLiveEventsWithoutGapsOrDuplicates() throws Exception {
     int half = 2000;
     for (int i = 0; i < half; i++) {
       append("Blue");
@@ -64,7 +64,7 @@ class SubscriptionTest {
   }
 
   @Test
-  void theCheckpointMovesOnWhereNothingMatches() throws Exception {
+  void theCheckpointAdvancesPastNonMatchingEvents() throws Exception {
     append("Red");
     append("Red");
     var subscription = new Subscription(log, BLUE, 0);
@@ -78,7 +78,7 @@ class SubscriptionTest {
   }
 
   @Test
-  void aNodeThatLagsBehindTheCheckpointDoesNotTakeItBack() throws Exception {
+  void aLaggingNodeDoesNotMoveTheCheckpointBack() throws Exception {
     append("Blue");
     var subscription = new Subscription(log, BLUE, 5);
 
@@ -86,7 +86,7 @@ class SubscriptionTest {
   }
 
   @Test
-  void aStoreThatIsAwayForAWhileIsWaitedFor() throws Exception {
+  void retriesWhileTheStoreIsUnavailable() throws Exception {
     append("Blue");
     var backoff = new Backoff(Duration.ofNanos(1), Duration.ofNanos(1), 4);
     var subscription = new Subscription(new Flaky(log, 3), Read.matching(BLUE), backoff);
@@ -95,7 +95,7 @@ class SubscriptionTest {
   }
 
   @Test
-  void whoHasNoPatienceLeftIsToldAndMayGoOnLater() throws Exception {
+  void throwsAfterTheLastAttemptAndCanResumeLater() throws Exception {
     append("Blue");
     var backoff = new Backoff(Duration.ofNanos(1), Duration.ofNanos(1), 3);
     var subscription = new Subscription(new Flaky(log, 3), Read.matching(BLUE), backoff);
@@ -105,7 +105,7 @@ class SubscriptionTest {
   }
 
   @Test
-  void aStreamHasNoPositionsToFollow() {
+  void rejectsASubscriptionToAStreamRead() {
     assertThatThrownBy(() -> new Subscription(log, Read.stream("colours"), Backoff.NONE))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("must read a query forwards");
