@@ -64,7 +64,7 @@ final class KeyFileTest {
 
   @Test
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX permissions")
-  void onlyItsOwnerReadsIt() throws IOException {
+  void onlyTheOwnerCanReadTheKeyFile() throws IOException {
     Path path = Files.writeString(directory.resolve("keys.bin"), "for all to read");
     KeyFile file = new KeyFile(path);
     assertThatThrownBy(() -> file.checkNothingIsLost(List.of())).isInstanceOf(IOException.class);

@@ -50,7 +50,7 @@ class RingLayoutTest {
   }
 
   @Test
-  void theVirtualNodesNeverChangeAndTheClusterPortMay() {
+  void theShardCountIsFixedButTheClusterPortMayChange() {
     Layout sharded = THREE.with(new Layout.Ring(256, 7001, List.of(4)));
     assertThat(options.applyTo(sharded, true, 3)).isEqualTo(sharded);
     options = new RingRequest(null, 8001);

@@ -25,7 +25,7 @@ class JsonReaderTest {
   }
 
   @Test
-  void everyKindOfValue() throws IOException {
+  void parsesEveryKindOfValue() throws IOException {
     Map<String, @Nullable Object> expected = new LinkedHashMap<>();
     expected.put("text", "é \"\\/\b\f\n\r\t😀 é");
     expected.put(
@@ -76,7 +76,7 @@ class JsonReaderTest {
         "NaN",
         "<html>",
       })
-  void whatIsNoJson(String text) {
+  void rejectsInvalidJson(String text) {
     assertThatThrownBy(() -> read(text)).isInstanceOf(IOException.class);
   }
 
@@ -87,7 +87,7 @@ class JsonReaderTest {
 
   @Test
   @Tag("seeded")
-  void readsWhatIsWritten() {
+  void randomTreesSurviveARoundTrip() {
     Seeds.forEach(
         1,
         seed -> {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Beside gateways that answer, refuse, hang up or are silent. */
+/** Tests the client against gateways that respond, reject, disconnect or time out. */
 @Tag("slow")
 class EtcdClientTest {
 
@@ -52,7 +52,7 @@ class EtcdClientTest {
         KvClientConfig.of(List.of(endpoints)).withTimeout(timeout).withoutWaiting());
   }
 
-  /** A gateway with one answer to everything. */
+  /** Starts a gateway that returns the same response to every request. */
   private String gateway(int status, String answer) throws IOException {
     HttpServer server =
         HttpServer.create(
@@ -72,7 +72,7 @@ class EtcdClientTest {
     return "127.0.0.1:" + server.getAddress().getPort();
   }
 
-  /** What a port does with a connection. */
+  /** Handles an accepted connection. */
   private interface Behavior {
     void serve(Socket connection) throws IOException;
   }
@@ -127,7 +127,7 @@ class EtcdClientTest {
   }
 
   @Test
-  void aMessageGoesOutAndComesBack() throws IOException {
+  void encodesARequestAndDecodesItsResponse() throws IOException {
     String there =
         gateway(200, "{\"header\":{\"revision\":\"7\",\"member_id\":\"18446744073709551615\"}}");
     EtcdMessage response = client(there).call(EtcdCall.PUT, PUT);
@@ -155,7 +155,7 @@ class EtcdClientTest {
   }
 
   @Test
-  void anEndpointThatIsGoneIsPassedOver() throws IOException {
+  void skipsAnUnreachableEndpoint() throws IOException {
     EtcdClient client = client(closedPort(), gateway(200, "{}"));
     client.call(EtcdCall.PUT, PUT);
     client.call(EtcdCall.PUT, PUT);
@@ -163,7 +163,7 @@ class EtcdClientTest {
   }
 
   @Test
-  void aNodeWithoutALeaderHasDoneNothing() throws IOException {
+  void retriesAPutOnAnotherNodeAfterANoLeaderError() throws IOException {
     String body =
         "{\"error\":\"etcdserver: no leader\",\"message\":\"etcdserver: no leader\",\"code\":14}";
     client(gateway(503, body), gateway(200, "{}")).call(EtcdCall.PUT, PUT);
@@ -171,7 +171,7 @@ class EtcdClientTest {
   }
 
   @Test
-  void nobodyIsThere() throws IOException {
+  void reportsADefiniteFailureIfAllEndpointsAreUnreachable() throws IOException {
     String gone = closedPort();
     KvException failure = failure(client(gone, gone), EtcdCall.PUT);
     assertThat(failure.kind()).isEqualTo(KvException.Kind.UNREACHABLE);
@@ -189,7 +189,7 @@ class EtcdClientTest {
   }
 
   @Test
-  void aPutThatIsAnsweredByAnythingElseMayHaveHappened() throws IOException {
+  void aPutHasAnUnknownOutcomeAfterAProxyError() throws IOException {
     String answer = "HTTP/1.1 502 Bad Gateway\r\nContent-Length: 4\r\n\r\noops";
     String proxy =
         port(connection -> {
@@ -201,7 +201,7 @@ class EtcdClientTest {
   }
 
   @Test
-  void aPutToASilentNodeMayHaveHappened() throws IOException {
+  void aPutHasAnUnknownOutcomeAfterATimeout() throws IOException {
     String silent =
         port(connection -> {
           take(connection);
@@ -213,7 +213,7 @@ class EtcdClientTest {
   }
 
   @Test
-  void aReadGoesOnWhereANodeIsSilent() throws IOException {
+  void retriesAReadOnAnotherNodeAfterATimeout() throws IOException {
     String silent = port(connection -> connection.getInputStream().readAllBytes());
     // The attempt timeout also applies to the gateway that responds.
     KvClientConfig config =
@@ -227,7 +227,7 @@ class EtcdClientTest {
    * The body of the put is never requested, and no gRPC handshake completes, so nothing is sent.
    */
   @Test
-  void aPortThatSpeaksSomethingElseHasDoneNothing() throws IOException {
+  void aPutToAPortWithAnotherProtocolIsADefiniteFailure() throws IOException {
     String other = port(connection -> connection.getInputStream().read());
     assertThat(failure(client(SHORT_TIMEOUT, other), EtcdCall.PUT).definite()).isTrue();
     String page = gateway(404, "404 page not found");
