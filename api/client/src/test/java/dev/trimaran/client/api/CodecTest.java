@@ -63,7 +63,7 @@ class CodecTest {
   }
 
   @Test
-  void rejectsWhatCannotBeReadBack() {
+  void rejectsValuesThatCannotSurviveARoundTrip() {
     assertRejected(Invoice.class, "null", "it is null");
     assertThatThrownBy(() -> Codec.of(String.class).encode(Character.toString(0xD800)))
         .hasMessageContaining("surrogate");

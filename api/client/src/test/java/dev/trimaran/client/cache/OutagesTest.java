@@ -26,7 +26,7 @@ class OutagesTest {
   }
 
   @Test
-  void readsContinueWhileWritesAreOut() {
+  void readsContinueDuringAWriteOutage() {
     timeOut(outages.suspect(KEY, WRITES));
     outages.check(KEY, Lane.PLAIN_READS);
     outages.answered(KEY, Lane.PLAIN_READS);
