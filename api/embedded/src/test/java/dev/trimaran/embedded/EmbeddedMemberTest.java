@@ -72,7 +72,7 @@ class EmbeddedMemberTest {
   }
 
   @Test
-  void aTemporaryNodeIsAGuest() {
+  void aTemporaryNodeLimitsItsMemoryAndLeaksNoThreadsOrProperties() {
     var log = new ListAppender<ILoggingEvent>();
     log.list = new CopyOnWriteArrayList<>();
     log.start();
