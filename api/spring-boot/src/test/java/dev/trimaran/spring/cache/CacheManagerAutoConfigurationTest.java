@@ -135,7 +135,7 @@ class CacheManagerAutoConfigurationTest {
     "max-size=0MB, the size must be positive",
     "max-sice=1MB, trimaran.cache.max-sice",
   })
-  void aWrongValueIsNamed(String property, String reason) {
+  void anInvalidPropertyFailsStartupWithTheReason(String property, String reason) {
     runner
         .withPropertyValues("trimaran.cache." + property)
         .run(context -> assertThat(context).getFailure().rootCause().hasMessageContaining(reason));

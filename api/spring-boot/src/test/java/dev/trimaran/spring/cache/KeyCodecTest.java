@@ -29,7 +29,7 @@ class KeyCodecTest {
 
   private final KeyCodec codec = new KeyCodec();
 
-  /** Each makes the same key anew. */
+  /** Each supplier creates an equal key on every call. */
   private static List<Supplier<Object>> keys() {
     UUID id = UUID.randomUUID();
     return List.of(
@@ -96,9 +96,9 @@ class KeyCodecTest {
     assertThat(codec.encode(new Point(1, 2))).isNotEqualTo(codec.encode(new Point(1, 3)));
   }
 
-  /** Then what is cached for it is lost, and nobody finds what belongs to another. */
+  /** An evicted key loses its entry, but must never map to the entry of another key. */
   @Test
-  void aNumberThatIsForgottenIsNotGivenAgain() {
+  void doesNotReuseTheNumberOfAnEvictedKey() {
     Set<String> texts = new TreeSet<>();
     for (int i = 0; i <= KeyCodec.MAX_NUMBERED_KEYS; i++) {
       texts.add(text(new Point(i, 0)));

@@ -18,7 +18,7 @@ import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.cache.Cache;
 import org.springframework.core.env.StandardEnvironment;
 
-/** What Spring's interface of a cache promises. */
+/** Tests the contract of Spring's Cache interface. */
 class TrimaranCacheTest {
 
   static final CachePolicy POLICY =
@@ -88,7 +88,7 @@ class TrimaranCacheTest {
   }
 
   @Test
-  void whatALoaderThrowsComesAsSpringHasIt() {
+  void wrapsALoaderFailureInValueRetrievalException() {
     assertThatThrownBy(() ->
             cache.get(
                 "k",
@@ -101,7 +101,7 @@ class TrimaranCacheTest {
   }
 
   @Test
-  void futuresAreCachedByTheirValues() {
+  void cachesTheResultOfAFuture() {
     assertThat(cache.retrieve("k")).isNull();
     assertThat(cache.retrieve("k", () -> CompletableFuture.supplyAsync(() -> "v")).join())
         .isEqualTo("v");
@@ -113,7 +113,7 @@ class TrimaranCacheTest {
   }
 
   @Test
-  void aCacheIsEmptiedByItself() {
+  void evictionAndInvalidationDoNotAffectOtherCaches() {
     TrimaranCache other = caches.getCache("others");
     other.put("k", "other");
     assertThat(cache.putIfAbsent("k", "v")).isNull();

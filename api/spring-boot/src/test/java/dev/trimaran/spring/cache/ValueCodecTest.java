@@ -35,7 +35,7 @@ class ValueCodecTest {
   private final ValueCodec codec = new ValueCodec(getClass().getClassLoader());
 
   @Test
-  void recordsAndWhatTheyHoldComeBackEqual() {
+  void recordsAndTheirComponentsSurviveARoundTrip() {
     var ada = new Author("Ada", 1815);
     List<Object> values =
         List.of(
@@ -61,7 +61,7 @@ class ValueCodecTest {
   }
 
   @Test
-  void stringsComeBackEqual() {
+  void stringsSurviveARoundTrip() {
     for (String text : List.of("", "plain", "\0\u00e9\ud83d\ude00", "\ud83d", "x".repeat(70_000))) {
       assertThat(codec.decode(codec.encode(text))).isEqualTo(text);
     }

@@ -44,7 +44,7 @@ class EventLogHealthTest {
   }
 
   @Test
-  void aClusterThatIsAwayIsDown() {
+  void reportsAnUnreachableClusterAsDown() {
     ManagedChannel nobody = InProcessChannelBuilder.forName("nobody").build();
     runner
         .withBean("away", EventLog.class, () -> RemoteEventLog.over(List.of(nobody), SOON))

@@ -59,7 +59,7 @@ class EventStoreAutoConfigurationTest {
 
   @Test
   void aStoreInADirectoryIsClosedWithTheContext() {
-    for (int start = 1; start <= 2; start++) { // the second finds a directory that nobody uses
+    for (int start = 1; start <= 2; start++) { // the first context must release the directory
       int events = start;
       embedded()
           .run(context -> {
@@ -84,7 +84,7 @@ class EventStoreAutoConfigurationTest {
   }
 
   @Test
-  void endpointsAreThoseOfACluster() {
+  void theEndpointsPropertyCreatesARemoteLog() {
     runner
         .withPropertyValues(
             "trimaran.events.endpoints=a:2113,b:2113", "trimaran.events.username=ann")
@@ -95,7 +95,7 @@ class EventStoreAutoConfigurationTest {
   }
 
   @Test
-  void aLogOfTheApplicationComesFirst() {
+  void aUserDefinedLogBeanTakesPrecedence() {
     embedded()
         .withUserConfiguration(WithItsOwnLog.class)
         .run(context ->
@@ -145,7 +145,7 @@ class EventStoreAutoConfigurationTest {
     "tls-cert=app.crt, set trimaran.events.tls-key",
     "tls-key=app.key, set trimaran.events.tls-cert",
   })
-  void aWrongValueIsNamed(String property, String reason) {
+  void anInvalidPropertyFailsStartupWithTheReason(String property, String reason) {
     runner
         .withPropertyValues("trimaran.events.endpoints=db:2113", "trimaran.events." + property)
         .run(context ->
@@ -156,7 +156,7 @@ class EventStoreAutoConfigurationTest {
   }
 
   @Test
-  void aStoreIsInOnePlace() {
+  void rejectsADirectoryCombinedWithEndpoints() {
     embedded()
         .withPropertyValues("trimaran.events.endpoints=db:2113")
         .run(context ->

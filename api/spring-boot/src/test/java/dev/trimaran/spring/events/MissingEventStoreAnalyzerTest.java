@@ -38,7 +38,7 @@ class MissingEventStoreAnalyzerTest {
           .withConfiguration(AutoConfigurations.of(EventStoreAutoConfiguration.class))
           .withUserConfiguration(NeedsAStore.class);
 
-  /** The first that knows the failure, as Spring Boot finds it. */
+  /** Returns the result of the first matching analyzer, as Spring Boot does. */
   private FailureAnalysis analysis(AssertableApplicationContext context) {
     Throwable failure = Objects.requireNonNull(context.getStartupFailure());
     var arguments =
@@ -54,7 +54,7 @@ class MissingEventStoreAnalyzerTest {
   }
 
   @Test
-  void whoNeedsAStoreReadsWhichPropertyIsMissing() {
+  void namesThePropertyAndTheSerializerThatAreMissing() {
     runner.run(context -> {
       FailureAnalysis analysis = analysis(context);
       assertThat(analysis.getDescription()).contains("needs a " + EventStore.class.getName());
@@ -65,7 +65,7 @@ class MissingEventStoreAnalyzerTest {
   }
 
   @Test
-  void whatIsThereIsNotAskedFor() {
+  void asksOnlyForASerializerIfALogBeanExists() {
     runner
         .withBean(MemoryEventLog.class)
         .run(context -> {

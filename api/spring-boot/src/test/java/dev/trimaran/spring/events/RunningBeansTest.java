@@ -145,7 +145,7 @@ class RunningBeansTest {
   }
 
   @Test
-  void whatTheApplicationRunsItselfIsNotStartedAgain() {
+  void doesNotAutoStartDefinitionsThatTheApplicationRuns() {
     runner
         .withUserConfiguration(OwnRuns.class)
         .run(context -> {
