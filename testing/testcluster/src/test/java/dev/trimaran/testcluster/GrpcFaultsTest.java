@@ -128,7 +128,7 @@ class GrpcFaultsTest {
   }
 
   @Test
-  void anExpiredLeaseTakesItsKeys() {
+  void expiringALeaseDeletesItsKeys() {
     var request = LeaseGrantRequest.newBuilder().setTTL(3_600).build();
     long lease = LeaseGrpc.newBlockingStub(channel).leaseGrant(request).getID();
     kv.put(put("leased").toBuilder().setLease(lease).build());

@@ -119,7 +119,7 @@ class JetcdIT {
   }
 
   @Test
-  void deletesAPrefixAndTellsWhatWasThere() {
+  void deletesAPrefixAndReturnsThePreviousValues() {
     put("del/1", "a");
     put("del/2", "b");
     var option = DeleteOption.builder().isPrefix(true).withPrevKV(true).build();
@@ -131,7 +131,7 @@ class JetcdIT {
   }
 
   @Test
-  void aTransactionTakesTheBranchThatItsCompareSays() {
+  void aTransactionChoosesItsBranchByTheComparison() {
     put("txn/k", "v");
     Cmp holds = new Cmp(bytes("txn/k"), Cmp.Op.EQUAL, CmpTarget.value(bytes("v")));
     Op put = Op.put(bytes("txn/k"), bytes("then"), PutOption.DEFAULT);
@@ -147,7 +147,7 @@ class JetcdIT {
   }
 
   @Test
-  void aWatchTellsHistoryThenWhatHappens() throws InterruptedException {
+  void aWatchDeliversPastEventsAndThenLiveEvents() throws InterruptedException {
     long from = put("watch/k", "1");
     put("watch/k", "2");
     BlockingQueue<WatchEvent> events = new LinkedBlockingQueue<>();
@@ -177,7 +177,7 @@ class JetcdIT {
   }
 
   @Test
-  void aLeaseIsKeptAliveAndTakesItsKeysWithIt() throws InterruptedException {
+  void keepsALeaseAliveAndDeletesItsKeysOnRevocation() throws InterruptedException {
     var leases = client.getLeaseClient();
     long id = get(leases.grant(1200)).getID();
     var attached = PutOption.builder().withLeaseId(id).build();
@@ -201,7 +201,7 @@ class JetcdIT {
   }
 
   @Test
-  void aLeaseThatNobodyKeepsAliveExpires() throws InterruptedException {
+  void aLeaseExpiresWithoutKeepAlives() throws InterruptedException {
     long id = get(client.getLeaseClient().grant(3)).getID();
     BlockingQueue<WatchEvent> events = new LinkedBlockingQueue<>();
     var attached = PutOption.builder().withLeaseId(id).build();
@@ -223,7 +223,7 @@ class JetcdIT {
   }
 
   @Test
-  void whatIsCompactedCannotBeReadOrWatched() throws InterruptedException {
+  void aCompactedRevisionCannotBeReadOrWatched() throws InterruptedException {
     long old = put("compact/k", "1");
     long now = put("compact/k", "2");
     get(client.getKVClient().compact(now));

@@ -273,7 +273,7 @@ class RedisFaultsTest {
   }
 
   @Test
-  void mistakesAreExplained() {
+  void rejectsMisuseWithAnExplanation() {
     assertThatThrownBy(cluster::etcdEndpoints).hasMessageContaining("add keyValueStore()");
     assertThatThrownBy(cluster::redisClusterUris).hasMessageContaining("standalone");
     assertThatThrownBy(() -> cluster.node("n2")).hasMessageContaining("[n1]");
