@@ -49,7 +49,7 @@ class ClientsTest {
   }
 
   @Test
-  void jedis() {
+  void jedisSurvivesAFailover() {
     try (var jedis = redis.clients.jedis.RedisClient.create(cluster.redisUri())) {
       jedis.set("key", "value");
       cluster.killCachePrimary();
@@ -58,7 +58,7 @@ class ClientsTest {
   }
 
   @Test
-  void jedisCluster() {
+  void jedisClusterSurvivesAFailover() {
     var nodes = cluster.redisClusterUris().stream().map(URI::getAuthority).map(HostAndPort::from);
     try (var redis = RedisClusterClient.create(nodes.collect(Collectors.toSet()))) {
       redis.set("key", "value");
@@ -68,7 +68,7 @@ class ClientsTest {
   }
 
   @Test
-  void lettuce() {
+  void lettuceSurvivesAFailover() {
     try (var client = RedisClient.create(cluster.redisUri().toString())) {
       var redis = client.connect().sync();
       redis.set("key", "value");
@@ -80,7 +80,7 @@ class ClientsTest {
   }
 
   @Test
-  void redisson() {
+  void redissonSurvivesAFailover() {
     var config = new Config();
     config.useSingleServer().setAddress(cluster.redisUri().toString());
     var redisson = Redisson.create(config);
@@ -94,7 +94,7 @@ class ClientsTest {
   }
 
   @Test
-  void jetcd() throws Exception {
+  void jetcdSurvivesAFailover() throws Exception {
     try (var etcd = Client.builder().endpoints(cluster.etcdEndpoints()).build()) {
       etcd.getKVClient().put(KEY, KEY).get();
       cluster.keyValueLeader().kill();
@@ -126,7 +126,7 @@ class ClientsTest {
   }
 
   @Test
-  void kurrent() throws Exception {
+  void kurrentSurvivesAFailover() throws Exception {
     var store =
         KurrentDBClient.create(
             KurrentDBConnectionString.parseOrThrow(cluster.kurrentConnectionString()));

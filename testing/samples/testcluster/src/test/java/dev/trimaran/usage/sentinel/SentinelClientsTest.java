@@ -58,7 +58,7 @@ class SentinelClientsTest {
   }
 
   @Test
-  void jedis() {
+  void jedisFollowsAFailover() {
     var sentinels = Set.of(HostAndPort.from(cluster.sentinelUri().getAuthority()));
     try (var redis =
         RedisSentinelClient.builder()
@@ -75,7 +75,7 @@ class SentinelClientsTest {
   }
 
   @Test
-  void lettuce() {
+  void lettuceFollowsAFailover() {
     try (var client = RedisClient.create(lettuceUri())) {
       var redis = client.connect().sync();
       followsFailovers(member -> redis.sadd("set", member), () -> redis.smembers("set"));
@@ -83,7 +83,7 @@ class SentinelClientsTest {
   }
 
   @Test
-  void lettuceReadingFromReplicas() {
+  void lettuceReadingFromReplicasFollowsAFailover() {
     try (var client = RedisClient.create();
         var connection = MasterReplica.connect(client, StringCodec.UTF8, lettuceUri())) {
       connection.setReadFrom(ReadFrom.REPLICA);
@@ -99,7 +99,7 @@ class SentinelClientsTest {
   }
 
   @Test
-  void redisson() {
+  void redissonFollowsAFailover() {
     var config = new Config();
     config
         .useSentinelServers()
@@ -117,7 +117,7 @@ class SentinelClientsTest {
   }
 
   @Test
-  void springDataRedis(
+  void springDataRedisFollowsAFailover(
       @Autowired StringRedisTemplate redis, @Autowired LettuceConnectionFactory factory) {
     assertThat(factory.isRedisSentinelAware()).isTrue();
     var set = redis.boundSetOps("set");
