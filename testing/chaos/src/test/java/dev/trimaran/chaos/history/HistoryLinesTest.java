@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class HistoryLinesTest {
 
   @Test
-  void whatIsWrittenIsRead() {
+  void aHistoryRoundTrips() {
     HistoryRecorder recorder = new HistoryRecorder(() -> 42);
     long put = recorder.invoke(0, new Command.Put("a", "x \"quoted\" ü"));
     long get = recorder.invoke(1, new Command.Get("a"));
@@ -26,14 +26,14 @@ class HistoryLinesTest {
   }
 
   @Test
-  void aLineThatIsNoOperationIsNamed() {
+  void anInvalidLineIsReportedWithItsNumber() {
     assertThatThrownBy(() -> HistoryLines.read(List.of("", "{\"op\":1}")))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("line 2 is not an operation");
   }
 
   @Test
-  void anOperationEndsOnce() {
+  void anOperationCannotBeCompletedTwice() {
     HistoryRecorder recorder = new HistoryRecorder(() -> 0);
     long id = recorder.invoke(0, new Command.Get("a"));
     recorder.fail(id);

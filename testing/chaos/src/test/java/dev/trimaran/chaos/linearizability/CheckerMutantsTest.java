@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** Broken checkers must not pass for a checker: the known histories tell them apart. */
+/** The known histories must expose each deliberately broken checker. */
 class CheckerMutantsTest {
 
   @Test

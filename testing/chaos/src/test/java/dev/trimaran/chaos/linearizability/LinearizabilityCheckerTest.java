@@ -31,7 +31,7 @@ class LinearizabilityCheckerTest {
   }
 
   @Test
-  void theIllegalPartIsSmallAndSaysWhy() {
+  void aCounterexampleIsSmallAndExplained() {
     StringBuilder script = new StringBuilder("a:put 0 | a:ok");
     for (int i = 1; i < 50; i++) {
       script.append(" | a:put " + i + " | b:get | a:ok | b:found " + (i - i % 2));
@@ -51,7 +51,7 @@ class LinearizabilityCheckerTest {
   }
 
   @Test
-  void aSearchBeyondItsBudgetIsNotGreen() {
+  void aSearchThatExceedsItsBudgetDoesNotPass() {
     StringBuilder script = new StringBuilder("a:put 0 | a:ok");
     for (int i = 1; i < 24; i++) {
       script.append(" | b:cas " + i + " " + (i + 1) + " | b:info | b:cas " + (i + 1) + " " + i);
@@ -92,7 +92,7 @@ class LinearizabilityCheckerTest {
         });
   }
 
-  /** What clients of one honest store see whose calls overlap at random. */
+  /** A history of randomly overlapping calls to a correct store. */
   private static History honest(long seed, int operations, int clients, int keys, double lost) {
     SeededRandomness random = new SeededRandomness(seed);
     HistoryRecorder recorder = new HistoryRecorder(() -> 0);

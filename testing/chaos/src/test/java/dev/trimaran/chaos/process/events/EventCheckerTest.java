@@ -33,13 +33,13 @@ class EventCheckerTest {
   }
 
   @Test
-  void nodesThatHoldWhatWasAcknowledgedAreFine() {
+  void acceptsNodesThatHoldAllAcknowledgedEvents() {
     write();
     assertThat(judged(new LinkedHashMap<>(places))).isEmpty();
   }
 
   @Test
-  void whatIsLostMovedOrStrangeIsSeen() {
+  void detectsLostMovedAndUnexpectedEvents() {
     write();
     Map<String, EventLocation> other = new LinkedHashMap<>(places);
     other.remove("b");
@@ -53,7 +53,7 @@ class EventCheckerTest {
   }
 
   @Test
-  void aSubscriberHearsAllOnceAndInOrder() {
+  void aSubscriberMustReceiveEveryEventOnceAndInOrder() {
     write();
     ReadScope all = new ReadScope("$all", ReadScope.Kind.ALL, "");
     ReadScope one = new ReadScope("a stream", ReadScope.Kind.STREAM, "load-1");
@@ -66,7 +66,7 @@ class EventCheckerTest {
   }
 
   @Test
-  void aGroupSettlesEverything() {
+  void aConsumerGroupMustReceiveEveryEvent() {
     write();
     ConsumerReplies answers = new ConsumerReplies(new SplittableRandom(1));
     answers.acknowledgeAll();

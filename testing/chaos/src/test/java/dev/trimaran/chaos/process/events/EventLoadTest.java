@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What the cluster never does ends in a verdict, and not in waiting. */
+/** An unresponsive cluster must produce a verdict instead of a hang. */
 class EventLoadTest {
 
   private static final Duration SHORT = Duration.ofMillis(100);
@@ -30,7 +30,7 @@ class EventLoadTest {
 
   @Test
   @Tag("slow")
-  void aGroupThatIsLostIsSeen() throws Exception {
+  void reportsEventsThatTheConsumerGroupNeverReceives() throws Exception {
     List<String> ids = List.of("a");
     load.ledger().recordAttempt(ids);
     load.ledger().acknowledged(ids, new Ledger.EventLocation("load-1", 0, 0));
@@ -42,7 +42,7 @@ class EventLoadTest {
   }
 
   @Test
-  void aWriterThatIsNeverAnsweredIsSeen() throws Exception {
+  void reportsAWriteThatIsNeverAcknowledged() throws Exception {
     try (load) {
       load.start(SHORT);
       assertThatThrownBy(() -> load.stopWriting(SHORT))

@@ -10,7 +10,7 @@ class OutageMeterTest {
   private final OutageMeter meter = new OutageMeter();
 
   @Test
-  void anOutageEndsWithTheFirstAcknowledgementOfAWriteThatBeganAfterTheHit() {
+  void anOutageEndsWhenAWriteStartedAfterTheFaultIsAcknowledged() {
     meter.faultInjected(1_000, 1_500);
     meter.recordAcknowledgment(1_600, 4_000);
     meter.recordAcknowledgment(4_000, 4_100);
@@ -18,7 +18,7 @@ class OutageMeterTest {
   }
 
   @Test
-  void aWriteThatWasUnderWayProvesNothing() throws InterruptedException {
+  void aWriteAlreadyInFlightDoesNotEndAnOutage() throws InterruptedException {
     meter.faultInjected(1_000, 1_500);
     meter.recordAcknowledgment(900, 1_600);
     meter.recordAcknowledgment(1_400, 1_700);
@@ -27,7 +27,7 @@ class OutageMeterTest {
   }
 
   @Test
-  void writesBeforeAnyHitAreNoOutage() throws InterruptedException {
+  void noOutageIsRecordedBeforeTheFirstFault() throws InterruptedException {
     meter.recordAcknowledgment(1, 2);
     assertThat(meter.outages()).isEmpty();
     assertThat(meter.awaitService(Duration.ofMillis(1))).isTrue();
@@ -53,7 +53,7 @@ class OutageMeterTest {
   }
 
   @Test
-  void everyHitIsMeasured() {
+  void everyInjectedFaultIsMeasured() {
     meter.faultInjected(0, 0);
     meter.recordAcknowledgment(1, 10);
     meter.faultInjected(20, 20);

@@ -36,7 +36,7 @@ class EtcdFaultRunIT {
   }
 
   @Test
-  void aClusterThatLosesItsDataIsFoundOut() throws Exception {
+  void detectsAClusterThatLosesItsData() throws Exception {
     RunReport report = run(true);
     assertThat(report.findings().violations())
         .anyMatch(violation -> violation.startsWith("n1 lost"))
@@ -49,7 +49,7 @@ class EtcdFaultRunIT {
 
   @Test
   @Tag("soak")
-  void aClusterThatKeepsItsDataIsGreenAndLeavesNothingBehind() throws Exception {
+  void aClusterThatKeepsItsDataPassesAndItsFilesAreDeleted() throws Exception {
     RunReport report = run(false);
     assertThat(report.findings()).isEqualTo(Findings.NONE);
     assertThat(report.faults()).isPositive();

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What each outcome of a call becomes in the history. */
+/** Tests how each outcome of a call is recorded in the history. */
 class RecordingClientTest {
 
   private static final Command PUT = new Command.Put("a", "1");
@@ -62,14 +62,14 @@ class RecordingClientTest {
   }
 
   @Test
-  void aSwapWhoseConditionDidNotHoldHappenedAndWroteNothing() {
+  void aCompareAndSetMismatchIsRecordedAsCompletedButUnsuccessful() {
     Operation swap = outcome(new Command.CompareAndSet("a", "1", "2"));
     assertThat(swap.outcome()).isEqualTo(Outcome.OK);
     assertThat(swap.requireAnswer().succeeded()).isFalse();
   }
 
   @Test
-  void aTimeoutOrABrokenConnectionLeavesAWriteOpen() {
+  void aTimeoutOrABrokenConnectionMakesAWriteIndeterminate() {
     for (Status status :
         List.of(
             Status.DEADLINE_EXCEEDED,
@@ -83,13 +83,13 @@ class RecordingClientTest {
   }
 
   @Test
-  void aRefusalIsCertain() {
+  void aRejectedWriteIsRecordedAsFailed() {
     service.answer = Status.INVALID_ARGUMENT.withDescription("etcdserver: request is too large");
     assertThat(outcome(PUT).outcome()).isEqualTo(Outcome.FAIL);
   }
 
   @Test
-  void aWriteThatReachedNobodyFailed() {
+  void aWriteThatReachedNoServerIsRecordedAsFailed() {
     int nobody = FreePorts.pick();
     // A client that retries could reach its timeout while connecting, which leaves the outcome
     // open.
@@ -98,7 +98,7 @@ class RecordingClientTest {
   }
 
   @Test
-  void aReadThatWasNotAnsweredFailed() {
+  void anUnansweredReadIsRecordedAsFailed() {
     service.answer = Status.DEADLINE_EXCEEDED;
     Duration untilItGivesUp = Duration.ofMillis(600);
     assertThat(outcome(GET, config(server.getPort(), untilItGivesUp)).outcome())

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class RunReportTest {
 
   @Test
-  void theMedianIsAnOutageThatHappened() {
+  void theMedianIsOneOfTheMeasuredOutages() {
     Duration one = Duration.ofMillis(1);
     Duration two = Duration.ofMillis(2);
     Duration nine = Duration.ofMillis(9);
@@ -20,7 +20,7 @@ class RunReportTest {
   }
 
   @Test
-  void aRunThatProvesNothingFails() {
+  void aVacuousRunFails() {
     assertThat(KeyValueWorkload.checkNotVacuous(10, 5)).isEmpty();
     assertThat(KeyValueWorkload.checkNotVacuous(0, 0))
         .containsExactly("no operation was acknowledged");

@@ -16,7 +16,7 @@ class ReadbackTest {
   private final Map<String, StoredValue> held = new HashMap<>();
   private Readback readback;
 
-  /** u/ok was acknowledged at revision 5, u/no was refused, nobody knows of u/maybe. */
+  /** u/ok was acknowledged at revision 5, u/no was rejected, and u/maybe is indeterminate. */
   @BeforeEach
   void record() {
     HistoryRecorder recorder = new HistoryRecorder(() -> 0);
@@ -29,7 +29,7 @@ class ReadbackTest {
   }
 
   @Test
-  void whatWasAcknowledgedIsThere() {
+  void acceptsANodeThatHoldsAllAcknowledgedPuts() {
     assertThat(readback.acknowledged()).isEqualTo(1);
     assertThat(readback.violations("n1", held)).isEmpty();
     held.put("u/maybe", new StoredValue("3", 9, 1));
@@ -37,14 +37,14 @@ class ReadbackTest {
   }
 
   @Test
-  void anAcknowledgedPutThatIsGoneIsLost() {
+  void aMissingAcknowledgedPutIsReportedAsLost() {
     held.clear();
     assertThat(readback.violations("n1", held))
         .containsExactly("n1 lost 1 acknowledged puts: u/ok");
   }
 
   @Test
-  void anotherValueRevisionOrVersionIsWrong() {
+  void detectsAWrongValueRevisionOrVersion() {
     for (StoredValue wrong :
         new StoredValue[] {
           new StoredValue("x", 5, 1), new StoredValue("1", 6, 1), new StoredValue("1", 5, 2)
@@ -58,7 +58,7 @@ class ReadbackTest {
   }
 
   @Test
-  void whatWasRefusedOrNeverPutIsNotThere() {
+  void detectsKeysThatWereRejectedOrNeverWritten() {
     held.put("u/no", new StoredValue("2", 7, 1));
     assertThat(readback.violations("n1", held)).singleElement().asString().contains("rejected");
     held.remove("u/no");
@@ -70,7 +70,7 @@ class ReadbackTest {
   }
 
   @Test
-  void aPutOfUnknownOutcomeIsThereOnceOrNot() {
+  void detectsAnIndeterminatePutThatWasAppliedTwice() {
     held.put("u/maybe", new StoredValue("3", 9, 2));
     assertThat(readback.violations("n1", held)).singleElement().asString().contains("unknown");
   }

@@ -12,7 +12,7 @@ class RevisionsTest {
   private final HistoryRecorder recorder = new HistoryRecorder(() -> 0);
 
   @Test
-  void revisionsThatGoUpAreFine() {
+  void acceptsIncreasingRevisions() {
     put("a", 2);
     get("b", 2);
     put("b", 3);
@@ -20,7 +20,7 @@ class RevisionsTest {
   }
 
   @Test
-  void aReadAtALowerRevisionOfAnotherKeyWentBack() {
+  void detectsARevisionThatDecreasesAcrossKeys() {
     put("a", 5);
     get("b", 4);
     assertThat(Revisions.violations(recorder.history()))
