@@ -1,5 +1,6 @@
 package dev.trimaran.cli;
 
+import dev.trimaran.base.file.HeapFlags;
 import dev.trimaran.cli.backup.ClusterBackupCommand;
 import dev.trimaran.cli.cache.CacheCommand;
 import dev.trimaran.cli.cert.CertCommand;
@@ -12,6 +13,7 @@ import dev.trimaran.cli.cluster.UpCommand;
 import dev.trimaran.cli.completion.CompletionCommand;
 import dev.trimaran.cli.connection.TlsOptions;
 import dev.trimaran.cli.demo.DemoCommand;
+import dev.trimaran.cli.demo.RunningDemos;
 import dev.trimaran.cli.kv.KvCommand;
 import dev.trimaran.cli.member.MemberCommand;
 import dev.trimaran.cli.migration.ImportCommand;
@@ -107,8 +109,12 @@ final class Cli {
       return ExitCode.of(error).number();
     });
     command.setParameterExceptionHandler((failure, _) -> {
-      output.error(usage(failure));
+      output.error(usage(failure, List.of(args)));
       return ExitCode.USAGE.number();
+    });
+    command.setExecutionStrategy(parsed -> {
+      new RunningDemos(parsed, output).select();
+      return new CommandLine.RunLast().execute(parsed);
     });
     return command.execute(args);
   }
@@ -204,7 +210,7 @@ final class Cli {
     return command;
   }
 
-  private static TrimaranException usage(ParameterException failure) {
+  private static TrimaranException usage(ParameterException failure, List<String> args) {
     CommandLine command = failure.getCommandLine();
     // The parser quotes unexpected arguments, and a URL among them may contain a password.
     String message = String.valueOf(failure.getMessage()).replaceFirst("://.*@", "://***@");
@@ -223,6 +229,11 @@ final class Cli {
     if (failure instanceof CommandLine.UnmatchedArgumentException
         && !command.getSubcommands().isEmpty()) {
       hint = "options follow the last subcommand; " + help;
+    }
+    String name = command.getCommandSpec().qualifiedName();
+    boolean startsNodes = name.matches("trimaran (up|demo|restore|stream restore|ring add)");
+    if (startsNodes && failure instanceof CommandLine.UnmatchedArgumentException) {
+      hint = HeapFlags.advice(name, args).orElse(hint);
     }
     return TrimaranException.usage(message, hint);
   }

@@ -8,6 +8,7 @@ import dev.trimaran.admin.local.SecurityRequest;
 import dev.trimaran.admin.local.UpOptions;
 import dev.trimaran.admin.local.directory.ServerFlags;
 import dev.trimaran.admin.local.layout.ClusterDirectory;
+import dev.trimaran.base.file.HeapFlags;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.output.Confirmation;
 import dev.trimaran.cli.output.ConsoleCommand;
@@ -35,7 +36,8 @@ import picocli.CommandLine.Parameters;
       "Each node serves the dashboard on 127.0.0.1, at its key-value port + 4691"
           + " (normally 7070), if that port is free. In the cluster directory, n1/data and"
           + " n1/server.log are the data and the log of node 1. If a new cluster fails to"
-          + " start, its files are deleted, except for the logs."
+          + " start, its files are deleted, except for the logs.",
+      "To set each node's heap size, run TRIMARAN_JAVA_OPTS=-Xmx512m trimaran up."
     },
     footer = {
       "",
@@ -180,6 +182,10 @@ public final class UpCommand extends ConsoleCommand {
 
   @Override
   public void run() throws IOException, InterruptedException {
+    HeapFlags.advice("trimaran up", serverFlags)
+        .ifPresent(advice -> {
+          throw TrimaranException.usage("no server flag sets the heap size", advice);
+        });
     ServerFlags.requireFlags(
         serverFlags,
         "use trimaran up --nodes 3 to start three nodes, and put server flags after --");

@@ -48,7 +48,10 @@ import picocli.CommandLine.Option;
       "The demo starts the key-value store, the cache, the event store and the dashboard, and"
           + " generates a light load. Press k to kill the leader, p to pause it, c to partition it"
           + " from the other nodes, h to heal all faults, or o to open the dashboard. Press q or"
-          + " Ctrl-C to stop the demo and delete its data."
+          + " Ctrl-C to stop the demo and delete its data.",
+      "Without --dir, ps and fault use the demo unless the cluster in ./.trimaran is started."
+          + " The subcommands logs and down use the demo if ./.trimaran does not exist.",
+      "To set each node's heap size, run TRIMARAN_JAVA_OPTS=-Xmx512m trimaran demo."
     },
     footer = {"", "Example:", "  trimaran demo"})
 public final class DemoCommand implements Callable<Integer> {
@@ -127,7 +130,7 @@ public final class DemoCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    cluster = Files.createTempDirectory("trimaran-demo-");
+    cluster = Files.createTempDirectory(RunningDemos.DIRECTORY_PREFIX);
     CompletableFuture<Void> cleanedUp = new CompletableFuture<>();
     Thread main = Thread.currentThread();
     Runnable onSignal =

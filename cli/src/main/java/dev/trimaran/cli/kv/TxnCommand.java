@@ -85,6 +85,7 @@ public final class TxnCommand extends ConsoleCommand {
   }
 
   private void readStandardInput() {
+    output().progress("reading the transaction from standard input; press Ctrl-D to finish");
     TextInput reader = new TextInput(console().in(), "standard input");
     try {
       readSection(reader, "compares:", compares);

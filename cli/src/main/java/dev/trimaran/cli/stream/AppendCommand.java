@@ -1,9 +1,11 @@
 package dev.trimaran.cli.stream;
 
 import com.google.protobuf.ByteString;
+import dev.trimaran.cli.model.Arguments;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.local.ClusterFiles;
 import dev.trimaran.events.client.streams.AppendReq;
 import dev.trimaran.events.client.streams.AppendResp;
 import java.io.IOException;
@@ -83,6 +85,14 @@ final class AppendCommand extends ConsoleCommand {
           "--lines cannot be combined with DATA or --id",
           "remove DATA and --id, or remove --lines");
     }
+    if (data == null && Arguments.looksLikeJson(type)) {
+      throw TrimaranException.usage(
+          "the event type or the stream is missing: the second argument is JSON, not a type",
+          "trimaran stream append "
+              + ClusterFiles.shellQuote(stream)
+              + " TYPE "
+              + ClusterFiles.shellQuote(type));
+    }
     List<AppendReq> messages = new ArrayList<>();
     messages.add(Requests.options(stream, ExpectedVersion.parse(expect)));
     for (ByteString each : bodies()) {
@@ -122,6 +132,7 @@ final class AppendCommand extends ConsoleCommand {
     if (data != null) {
       return List.of(EventData.fromArgument(data, binary));
     }
+    output().progress("reading DATA from standard input; press Ctrl-D to finish");
     try {
       return lines
           ? EventData.eachLine(console().in(), binary)

@@ -55,7 +55,10 @@ final class EventData {
           throw TrimaranException.invalid(
               "NO_JSON",
               source + " is not valid JSON: " + syntaxError,
-              "quote JSON for the shell, as in '{\"total\": 12}', or pass --binary for other data");
+              text.isBlank()
+                  ? "pass the data after the stream and the event type: trimaran stream append STREAM TYPE"
+                      + " '{\"total\": 12}', or pass --binary for an empty event"
+                  : "quote JSON for the shell, as in '{\"total\": 12}', or pass --binary for other data");
         });
     return ByteString.copyFromUtf8(text);
   }

@@ -113,7 +113,8 @@ public final class Usage {
     text.append(isTrimaran ? TRIMARAN_INTRODUCTION : ETCD_INTRODUCTION);
     text.append("\nEvery setting has an environment variable, such as ")
         .append(Setting.variable(dialect.variablePrefix(), "data-dir"))
-        .append(" for\n--data-dir.\n");
+        .append(" for\n--data-dir.\n")
+        .append("To set the heap size, use TRIMARAN_JAVA_OPTS=-Xmx512m.\n");
     sections.forEach(
         (heading, entries) -> text.append('\n').append(heading).append(":\n").append(entries));
     return text.toString();
