@@ -16,7 +16,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A key-value service that replies as it was told, and with success from then on. */
+/** A key-value service that sends the scripted replies, and then always succeeds. */
 final class FakeServer extends KVGrpc.KVImplBase implements AutoCloseable {
 
   /** How one request is met. */

@@ -91,7 +91,7 @@ class KvClientTest {
   }
 
   @Test
-  void aWriteIsRepeatedWhenTheServerDidNothing() throws IOException {
+  void retriesAWriteThatHadNoEffect() throws IOException {
     FakeServer server = server(Reply.failing(Status.UNAVAILABLE, "etcdserver: no leader"));
     KvClient.join(client(server.endpoint()).put("k", "v"));
     assertThat(server.puts()).isEqualTo(2);
@@ -104,7 +104,7 @@ class KvClientTest {
         "etcdserver: request timed out",
         "Connection reset by peer"
       })
-  void aWriteIsNotRepeatedWhenItMayHaveHappened(String text) throws IOException {
+  void doesNotRetryAWriteWithAnUnknownOutcome(String text) throws IOException {
     FakeServer first = server(Reply.failing(Status.UNAVAILABLE, text));
     FakeServer second = server();
     KvException failure = failure(client(first.endpoint(), second.endpoint()));
@@ -115,7 +115,7 @@ class KvClientTest {
   }
 
   @Test
-  void aReadIsRepeatedWhateverHappened() throws IOException {
+  void retriesAReadEvenAfterAnUnknownOutcome() throws IOException {
     FakeServer first = server(Reply.failing(Status.UNAVAILABLE, "etcdserver: leader changed"));
     FakeServer second = server();
     KvClient.join(client(first.endpoint(), second.endpoint()).get("k"));
@@ -124,7 +124,7 @@ class KvClientTest {
 
   @Test
   @Tag("slow")
-  void aReadLeavesAnEndpointThatIsSilent() throws IOException {
+  void aReadFailsOverFromAnUnresponsiveEndpoint() throws IOException {
     FakeServer first = server(Reply.silence());
     FakeServer second = server();
     KvClientConfig config = KvClientConfig.of(List.of(first.endpoint(), second.endpoint()));
@@ -144,7 +144,7 @@ class KvClientTest {
   }
 
   @Test
-  void nobodyListens() {
+  void reportsADefiniteFailureWhenNoEndpointIsReachable() {
     KvClientConfig config = KvClientConfig.of(List.of(closedPort(), closedPort()));
     KvException failure = failure(client(config.withoutWaiting()));
     assertThat(failure.kind()).isEqualTo(KvException.Kind.UNREACHABLE);
@@ -153,7 +153,7 @@ class KvClientTest {
 
   @Test
   @Tag("slow")
-  void whoAnsweredIsToldOfBeforeThoseWhoCannotBeReached() throws IOException {
+  void reportsAServerErrorInPreferenceToAConnectionFailure() throws IOException {
     Reply lost = Reply.failing(Status.UNAVAILABLE, "etcdserver: request timed out");
     FakeServer server = server(Collections.nCopies(1_000, lost).toArray(Reply[]::new));
     KvClientConfig config =
@@ -169,7 +169,7 @@ class KvClientTest {
 
   @Test
   @Tag("slow")
-  void anAnswerIsReportedBeforeTheSilenceThatFollows() throws IOException {
+  void reportsAServerErrorInPreferenceToALaterTimeout() throws IOException {
     FakeServer server =
         server(Reply.failing(Status.UNAVAILABLE, "etcdserver: no leader"), Reply.silence());
     KvClientConfig config =
@@ -186,7 +186,7 @@ class KvClientTest {
     "FAILED_PRECONDITION, REFUSED",
     "PERMISSION_DENIED, DENIED"
   })
-  void aRefusalIsDefinite(Status.Code code, KvException.Kind kind) throws IOException {
+  void aRejectionIsADefiniteFailure(Status.Code code, KvException.Kind kind) throws IOException {
     FakeServer server = server(Reply.failing(Status.fromCode(code), "no"));
     KvException failure = failure(client(server.endpoint()));
     assertThat(failure.kind()).isEqualTo(kind);
@@ -195,7 +195,7 @@ class KvClientTest {
   }
 
   @Test
-  void roundRobinAsksEachInTurn() throws IOException {
+  void roundRobinUsesEachEndpointInTurn() throws IOException {
     FakeServer first = server();
     FakeServer second = server();
     KvClient client =
@@ -211,13 +211,13 @@ class KvClientTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "host", "host:port", "https://host", "ftp://host:1", "a b:1"})
-  void anEndpointThatIsNone(String endpoint) {
+  void rejectsAMalformedEndpoint(String endpoint) {
     assertThatThrownBy(() -> KvClientConfig.of(List.of(endpoint)))
         .isInstanceOf(IllegalArgumentException.class);
   }
 
   @Test
-  void aRepeatableWriteLeavesASilentNode() throws IOException {
+  void aRepeatableWriteFailsOverFromAnUnresponsiveNode() throws IOException {
     FakeServer other = server();
     List<CompletableFuture<?>> attempts = new CopyOnWriteArrayList<>();
     FakeServer silent = server(Collections.nCopies(20, Reply.silence()).toArray(Reply[]::new));
