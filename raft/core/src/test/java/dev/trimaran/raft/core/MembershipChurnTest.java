@@ -65,7 +65,7 @@ class MembershipChurnTest {
     assertThat(found).as("the failure under %s", bug).contains(guarantee(bug));
   }
 
-  /** Returns a seed that finds the bug. The search goes on from there if it no longer does. */
+  /** Returns a seed that finds the bug. The search continues from there if it no longer does. */
   private static long recordedSeed(PlantedBug bug) {
     return switch (bug) {
       case LEAVING_LEADER_COUNTS_ITSELF -> 14;

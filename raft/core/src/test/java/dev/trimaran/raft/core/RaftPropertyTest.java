@@ -16,8 +16,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Random lives of clusters of cores: loss, duplication, reordering, cuts, crashes that lose what is
- * not durable, snapshots. Replay a seed with {@code -Dsim.seed=N}.
+ * Randomized runs of clusters of Raft cores, with message loss, duplication and reordering, network
+ * partitions, snapshots, and crashes that lose unsynced data. Replay a seed with {@code
+ * -Dsim.seed=N}.
  */
 @Tag("seeded")
 @Tag("soak")
@@ -39,7 +40,7 @@ class RaftPropertyTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 5})
   @Tag("slow")
-  void guaranteesHoldWhateverHappens(int size) {
+  void guaranteesHoldUnderRandomFaults(int size) {
     runUntilCovered(
         size,
         Retention.COMPACT,
@@ -53,7 +54,7 @@ class RaftPropertyTest {
   @ParameterizedTest
   @ValueSource(ints = {3, 5})
   @Tag("slow")
-  void aLogThatIsKeptReachesEveryNodeWhole(int size) {
+  void anUncompactedLogIsFullyReplicatedToEveryNode(int size) {
     runUntilCovered(
         size,
         Retention.KEEP,

@@ -15,7 +15,7 @@ import java.util.Random;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** One life of a cluster drawn from a seed: faults first, then peace, in which it must recover. */
+/** One seeded run of a cluster: faults first, then a fault-free phase in which it must recover. */
 public final class RandomRun {
 
   private final Random random;

@@ -46,7 +46,7 @@ public final class TestCluster {
     }
   }
 
-  /** Cuts all links of a node. Packets that are already on their way still arrive. */
+  /** Isolates a node. Packets that are already in flight still arrive. */
   public void isolate(TestNode node) {
     for (TestNode other : nodes) {
       network.cut(node.id(), other.id());

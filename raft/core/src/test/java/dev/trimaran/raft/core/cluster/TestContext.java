@@ -4,6 +4,6 @@ import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.Retention;
 import dev.trimaran.raft.core.model.Settings;
 
-/** What all nodes of a test cluster share. */
+/** The state shared by all nodes of a test cluster. */
 record TestContext(
     Configuration configuration, Settings settings, Retention retention, long seed) {}

@@ -13,7 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What is durable on one node. */
+/** The durable state of one node. */
 public final class TestDisk {
 
   private final Retention retention;
@@ -34,7 +34,7 @@ public final class TestDisk {
     append(log, persist.entries());
   }
 
-  /** Cuts the log back to before the first entry, then appends (section 5.3). */
+  /** Truncates the log at the first new entry's index, then appends (section 5.3). */
   static void append(TreeMap<Long, Entry> log, List<Entry> entries) {
     if (entries.isEmpty()) {
       return;

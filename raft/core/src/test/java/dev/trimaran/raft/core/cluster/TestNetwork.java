@@ -13,7 +13,7 @@ public final class TestNetwork {
   /** One message on its way. */
   public record Packet(NodeId from, NodeId to, Message message) {}
 
-  /** A direction that is cut. */
+  /** A link that is blocked in one direction. */
   private record Link(NodeId from, NodeId to) {}
 
   private final List<Packet> packets = new ArrayList<>();

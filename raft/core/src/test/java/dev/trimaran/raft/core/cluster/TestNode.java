@@ -85,7 +85,9 @@ public final class TestNode {
     return digest;
   }
 
-  /** One input, and what it makes due; disk and machine wait for {@link #persist}. */
+  /**
+   * Processes one input and its effects. The disk and the state machine wait for {@link #persist}.
+   */
   public void step(Input input) {
     stepOnce(input);
     while (!completions.isEmpty()) {

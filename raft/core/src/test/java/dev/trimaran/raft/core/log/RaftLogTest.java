@@ -43,12 +43,12 @@ class RaftLogTest {
     "6, 1, 3",
     "6, 0, 0",
   })
-  void theHintIsTheLastEntryOfNoLaterTerm(long index, long term, long hint) {
+  void theConflictHintIsTheLastIndexThatCouldMatch(long index, long term, long hint) {
     assertThat(log(1, 1, 1, 2, 2, 5).lastPossibleMatch(index, term)).isEqualTo(hint);
   }
 
   @Test
-  void anIndexWrittenTwiceIsDurableByTheSecondWriteOnly() {
+  void anOverwrittenEntryIsDurableOnlyAfterTheSecondWrite() {
     RaftLog log = log();
     log.append(entry(1, 1));
     log.append(entry(2, 1));
@@ -63,7 +63,7 @@ class RaftLogTest {
   }
 
   @Test
-  void whatIsCommittedIsExposedOnceItIsDurable() {
+  void exposesCommittedEntriesOnlyOnceTheyAreDurable() {
     RaftLog log = log();
     log.append(entry(1, 1));
     log.issue(1);
@@ -77,14 +77,14 @@ class RaftLogTest {
   }
 
   @Test
-  void aCommittedEntryIsNeverCut() {
+  void aCommittedEntryIsNeverTruncated() {
     RaftLog log = log(1, 1);
     log.commitTo(2);
     assertThatThrownBy(() -> log.truncateFrom(2)).isInstanceOf(InvariantViolation.class);
   }
 
   @Test
-  void compactionKeepsWhatItIsTold() {
+  void compactionRetainsEntriesFromTheRequestedIndex() {
     RaftLog log = log(1, 1, 2, 2);
     log.commitTo(4);
     log.takeCommitted();
@@ -124,7 +124,7 @@ class RaftLogTest {
   }
 
   @Test
-  void aSnapshotThatTheStoredLogContainsKeepsIt() {
+  void retainsAStoredLogThatMatchesTheSnapshot() {
     var stored = List.of(entry(1, 1), entry(2, 2), entry(3, 2));
     var log = new RaftLog(new Restored(new HardState(2, null), meta(2, 2), stored));
     assertThat(log.firstIndex()).isEqualTo(1);
@@ -133,7 +133,7 @@ class RaftLogTest {
   }
 
   @Test
-  void slicesOutliveTheRing() {
+  void aBatchRemainsValidAfterTheLogIsTruncated() {
     RaftLog log = log();
     for (int i = 1; i <= 500; i++) {
       log.append(entry(i, 1));
@@ -150,7 +150,7 @@ class RaftLogTest {
   }
 
   @Test
-  void aBatchKeepsBothLimitsButIsNeverEmpty() {
+  void aBatchRespectsCountAndSizeLimitsButIsNeverEmpty() {
     RaftLog log = log(1, 1, 1, 1);
     assertThat(log.batch(1, 3, 1000)).hasSize(3);
     assertThat(log.batch(1, 9, 25)).as("ten bytes each").hasSize(2);

@@ -28,7 +28,7 @@ class ConfigurationHistoryTest {
   }
 
   @Test
-  void aCutRestoresTheOneBefore() {
+  void truncationRestoresThePreviousConfiguration() {
     membership.appended(entry(3, JOINT));
     membership.appended(entry(5, NEW));
     membership.truncatedFrom(5);
@@ -38,7 +38,7 @@ class ConfigurationHistoryTest {
   }
 
   @Test
-  void whatIsSettledIsNotCut() {
+  void truncationDoesNotRevertACompactedConfiguration() {
     membership.appended(entry(3, JOINT));
     membership.compactUpTo(4);
     membership.truncatedFrom(1);
@@ -46,7 +46,7 @@ class ConfigurationHistoryTest {
   }
 
   @Test
-  void theCodecKeepsEverything() {
+  void aConfigurationRoundTripsThroughTheCodec() {
     byte[] encoded = ConfigurationCodec.encode(JOINT);
     assertThat(ConfigurationCodec.decode(encoded)).isEqualTo(JOINT);
   }

@@ -82,7 +82,7 @@ class RaftPaperTest {
   class Elections {
 
     @Test
-    void aFollowerStaysOneWhileItHearsALeader() {
+    void aFollowerStartsNoElectionWhileTheLeaderIsActive() {
       TestBench bench = TestBench.of(3);
       for (int i = 0; i < 50; i++) {
         bench.ticks(9);
@@ -102,14 +102,14 @@ class RaftPaperTest {
     }
 
     @Test
-    void withoutALeaderAFollowerStands() {
+    void aFollowerStartsAnElectionWithoutALeader() {
       TestBench bench = TestBench.of(3);
       bench.ticks(20);
       assertThat(bench.view().role()).isEqualTo(Role.PRE_CANDIDATE);
     }
 
     @Test
-    void aCandidateRaisesItsTermVotesForItselfAndAsksAll() {
+    void aCandidateIncrementsItsTermVotesForItselfAndRequestsVotes() {
       TestBench bench = TestBench.of(3);
       bench.stand();
       assertThat(bench.view().role()).isEqualTo(Role.CANDIDATE);
@@ -302,7 +302,7 @@ class RaftPaperTest {
     }
 
     @Test
-    void aConflictingEntryAndAllThatFollowAreCut() {
+    void truncatesTheLogFromTheFirstConflictingEntry() {
       TestBench bench = TestBench.withLog(1, 1, 1);
       List<Effect> effects = bench.append(2, 1, 1, 0, TestBench.entry(2, 2));
       assertThat(bench.view().lastIndex()).isEqualTo(2);
@@ -313,7 +313,7 @@ class RaftPaperTest {
     }
 
     @Test
-    void entriesThatAreThereAlreadyStay() {
+    void anAppendPreservesMatchingEntries() {
       TestBench bench = TestBench.withLog(1, 1, 1);
       bench.append(1, 0, 0, 0, TestBench.entry(1, 1));
       assertThat(bench.view().lastIndex()).isEqualTo(3);
@@ -330,7 +330,7 @@ class RaftPaperTest {
     }
 
     @Test
-    void afterARefusalTheLeaderGoesBackAndTriesAgain() {
+    void theLeaderRetriesARejectedAppendAtAnEarlierIndex() {
       TestBench bench = TestBench.withLog(1, 1, 1);
       bench.elect();
       List<Effect> effects = bench.receive(2, new Message.AppendResponse(2, false, 3, 1, 1, 0));
@@ -349,7 +349,7 @@ class RaftPaperTest {
       "1 1 1 4 4 4 4",
       "1 1 1 2 2 2 3 3 3 3 3",
     })
-    void everyFollowerOfFigureSevenIsMended(String terms) {
+    void repairsEveryFollowerLogOfFigureSeven(String terms) {
       long[] leaderTerms = {1, 1, 1, 4, 4, 5, 5, 6, 6, 6};
       long[] followerTerms = Arrays.stream(terms.split(" ")).mapToLong(Long::parseLong).toArray();
       TestBench follower = TestBench.withLog(followerTerms);
@@ -445,7 +445,7 @@ class RaftPaperTest {
     }
 
     @Test
-    void aLostLeaderMakesTheElectionSoonerAndTheRefusalVoid() {
+    void aFollowerGrantsPreVotesAndCampaignsEarlyIfItsLeaderIsUnreachable() {
       TestBench bench = TestBench.of(3);
       bench.append(1, 0, 0, 0);
       bench.persist();
@@ -487,7 +487,7 @@ class RaftPaperTest {
     }
 
     @Test
-    void oneNodeAloneAnswersReadsDirectly() {
+    void aSingleNodeServesReadsDirectly() {
       TestBench bench = TestBench.leader(1);
       bench.persist();
       assertThat(bench.step(new Input.ReadRequested(5))).contains(new Effect.ReadReady(5, 1));
@@ -508,7 +508,7 @@ class RaftPaperTest {
     }
 
     @Test
-    void aTransferTellsTheTargetWaitsAndEndsInTime() {
+    void aLeadershipTransferNotifiesTheTargetRejectsProposalsAndTimesOut() {
       TestBench bench = TestBench.leader(3);
       bench.persist();
       bench.acknowledge(2, 1);

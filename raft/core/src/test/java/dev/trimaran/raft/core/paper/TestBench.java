@@ -129,7 +129,7 @@ final class TestBench {
     return step(new Input.Proposed(proposals));
   }
 
-  /** Makes all writes durable; returns what that set free. */
+  /** Makes all writes durable, and returns the resulting effects. */
   List<Effect> persist() {
     long last = persisted;
     for (Effect effect : effects) {

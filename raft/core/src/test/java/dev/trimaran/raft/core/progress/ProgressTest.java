@@ -23,7 +23,7 @@ class ProgressTest {
   }
 
   @Test
-  void anAnswerShortOfTheProbeDoesNotEndProbing() {
+  void anAcknowledgmentBelowTheProbedIndexDoesNotEndProbing() {
     progress.recordSent(4, 0);
     assertThat(progress.recordAcknowledgment(2)).isTrue();
     assertThat(progress.state()).isEqualTo(ProgressState.PROBE);
@@ -60,7 +60,7 @@ class ProgressTest {
   }
 
   @Test
-  void aRefusalOfWhatIsKnownToMatchIsStale() {
+  void aRejectionOfAMatchedIndexIsStale() {
     replicate();
     progress.recordSent(5, 1);
     progress.recordAcknowledgment(5);
@@ -69,14 +69,14 @@ class ProgressTest {
   }
 
   @Test
-  void aRefusalOfAnotherProbeIsStale() {
+  void aRejectionOfAnotherProbeIsStale() {
     assertThat(progress.recordRejection(3, 1)).isFalse();
     assertThat(progress.recordRejection(4, 1)).isTrue();
     assertThat(progress.next()).isEqualTo(2);
   }
 
   @Test
-  void aRefusalAlwaysMovesBack() {
+  void aRejectionAlwaysLowersTheNextIndex() {
     assertThat(progress.recordRejection(4, 9)).isTrue();
     assertThat(progress.next()).as("never past what was refused").isEqualTo(4);
   }
@@ -92,7 +92,7 @@ class ProgressTest {
   }
 
   @Test
-  void nothingIsSentWhileASnapshotIs() {
+  void replicationPausesDuringASnapshotTransfer() {
     progress.becomeSnapshot(9);
     assertThat(progress.isReady()).isFalse();
     assertThat(progress.recordRejection(4, 1)).isFalse();

@@ -28,7 +28,7 @@ class ScenarioTest {
 
   @ParameterizedTest
   @MethodSource("scenarios")
-  void theTraceIsAsExpected(Path file) throws IOException {
+  void eachScenarioProducesItsExpectedTrace(Path file) throws IOException {
     String expected = Files.readString(file);
     String actual = play(expected);
     if (Boolean.getBoolean("scenarios.rewrite")) {

@@ -30,7 +30,7 @@ class SessionTableTest {
   private final SessionTable<String> table = new SessionTable<>(new SessionLimits(3, 100));
 
   @Test
-  void aCommandIsFreshOnceAndThenHasItsResult() {
+  void aDuplicateCommandReturnsTheStoredResult() {
     assertThat(table.lookup(7, 1, 1, 10)).isEqualTo(new Lookup.Fresh<>());
     table.record(7, 1, "a");
     assertThat(table.lookup(7, 1, 1, 11)).isEqualTo(new Lookup.Previous<>("a"));
@@ -47,7 +47,7 @@ class SessionTableTest {
   }
 
   @Test
-  void whatWasAcknowledgedIsStale() {
+  void anAcknowledgedCommandIsStale() {
     table.lookup(7, 1, 1, 10);
     table.record(7, 1, "a");
     table.lookup(7, 5, 4, 11);
@@ -65,7 +65,7 @@ class SessionTableTest {
   }
 
   @Test
-  void aWindowThatIsFullRefuses() {
+  void rejectsCommandsWhenTheSessionWindowIsFull() {
     assertThat(table.lookup(7, 100, 1, 10)).isEqualTo(new Lookup.Fresh<>());
     table.record(7, 100, "x");
     assertThat(table.lookup(7, 101, 1, 11)).isEqualTo(new Lookup.Full<>());
@@ -86,7 +86,7 @@ class SessionTableTest {
   }
 
   @Test
-  void nonsenseIsRefused() {
+  void rejectsInvalidSequenceNumbersAndCorruptSnapshots() {
     assertThatThrownBy(() -> table.lookup(1, 0, 0, 1)).isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> table.lookup(1, 1, 2, 1)).isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> SessionTable.decode(new byte[] {9}, SessionLimits.DEFAULT, CODEC))
