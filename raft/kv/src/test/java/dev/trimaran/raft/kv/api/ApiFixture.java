@@ -26,10 +26,10 @@ import java.util.function.LongSupplier;
 import org.assertj.core.api.Assertions;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
-/** The services over a {@link LocalNode}, behind a loopback port; time passes when told. */
+/** Serves the API of a {@link LocalNode} on a loopback port. The test advances the clock. */
 final class ApiFixture implements AutoCloseable {
 
-  /** Between the progress notices of a watch; too long for any to come by itself in a test. */
+  /** The interval of watch progress notifications. It elapses only if a test advances the clock. */
   static final Duration NOTICES = Duration.ofMinutes(10);
 
   private final AtomicLong offset = new AtomicLong();

@@ -55,7 +55,7 @@ class AuthServiceTest {
   }
 
   @Test
-  void everyCallIsAnsweredAsWhereAuthenticationIsOff() {
+  void everyAuthCallReturnsEtcdsResponseWhileAuthenticationIsDisabled() {
     Map<String, String> answers = new TreeMap<>();
     AuthGrpc.getServiceDescriptor()
         .getMethods()
@@ -87,7 +87,7 @@ class AuthServiceTest {
   }
 
   @Test
-  void anEmptyPasswordLogsNobodyIn() {
+  void anEmptyPasswordFailsAuthentication() {
     AuthClient root = AuthClient.enable(fixture);
     root.call("UserAdd", "name: 'app'");
     assertThat(root.outcome("Authenticate", "name: 'app'")).contains("authentication failed");
@@ -103,7 +103,7 @@ class AuthServiceTest {
   }
 
   @Test
-  void theStatusSaysOff() {
+  void theStatusReportsThatAuthenticationIsDisabled() {
     var status =
         AuthGrpc.newBlockingStub(fixture.channel)
             .authStatus(AuthStatusRequest.getDefaultInstance());

@@ -58,19 +58,19 @@ class AutoCompactionTest {
   }
 
   @Test
-  void withoutRetentionNothingIsCut() {
+  void doesNotCompactWithoutARetentionPolicy() {
     assertThat(run(new HistoryRetention.All(), 600)).isEmpty();
   }
 
   @Test
-  void byRevisionsItIsLookedAtEveryFiveMinutes() {
+  void revisionRetentionCompactsEveryFiveMinutes() {
     assertThat(run(new HistoryRetention.Revisions(100), 15))
         .containsExactly("300:201", "600:501", "900:801");
     assertThat(run(new HistoryRetention.Revisions(100_000), 600)).isEmpty();
   }
 
   @Test
-  void byTimeItIsCutOnceEachPeriodButEveryHour() {
+  void periodicRetentionCompactsEveryPeriodAndAtLeastHourly() {
     assertThat(run(new HistoryRetention.Period(Duration.ofMinutes(5)), 11))
         .containsExactly("300:1", "600:301");
     assertThat(run(new HistoryRetention.Period(Duration.ofHours(2)), 240))
@@ -78,7 +78,7 @@ class AutoCompactionTest {
   }
 
   @Test
-  void whoComesToLeadDoesWhatIsDue() {
+  void aNewLeaderRunsAnOverdueCompaction() {
     assertThat(
             run(new HistoryRetention.Revisions(100), 15, second -> second >= 400, unused -> true))
         .containsExactly("420:321", "720:621");
@@ -92,7 +92,7 @@ class AutoCompactionTest {
   }
 
   @Test
-  void whatFailedIsTriedAgainSoon() {
+  void retriesAFailedCompactionAfterThirtySeconds() {
     assertThat(
             run(new HistoryRetention.Revisions(100), 10, unused -> true, second -> second >= 350))
         .containsExactly("300:201", "330:201", "360:201", "600:501");

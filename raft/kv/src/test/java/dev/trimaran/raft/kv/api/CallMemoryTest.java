@@ -317,7 +317,7 @@ class CallMemoryTest {
   }
 
   @Test
-  void writesInFlightCountAgainstTheShare() {
+  void writesInFlightCountAgainstTheMemoryLimit() {
     fill(8, VALUE);
     var commit = new CompletableFuture<Void>();
     fixture.node.commit = commit;

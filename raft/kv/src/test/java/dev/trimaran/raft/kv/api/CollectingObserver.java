@@ -9,7 +9,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.Assertions;
 
-/** What a stream tells, to be taken one by one. */
+/** Collects a stream's responses, so that a test can take them one at a time. */
 final class CollectingObserver<T> implements StreamObserver<T> {
 
   private final LinkedBlockingQueue<T> messages = new LinkedBlockingQueue<>();

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** While nodes may hold different data, nobody builds on any of it. */
+/** Requests are rejected while the nodes may hold inconsistent data. */
 class CorruptAlarmTest {
 
   private static final ByteString KEY = ByteString.copyFromUtf8("a");
@@ -63,7 +63,7 @@ class CorruptAlarmTest {
   }
 
   @Test
-  void keysAndLeasesAreRefusedUntilItIsCleared() {
+  void rejectsKeyAndLeaseRequestsUntilTheAlarmIsCleared() {
     leases.leaseGrant(LeaseGrantRequest.newBuilder().setID(7).setTTL(60).build());
     kv.put(PUT.toBuilder().setLease(7).build());
     alarm(AlarmAction.ACTIVATE);

@@ -93,7 +93,7 @@ class KvServiceTest {
   }
 
   @Test
-  void headersSayWhoAnswersAndAsOfWhen() {
+  void responseHeadersIdentifyTheMemberAndTheCurrentRevision() {
     var header = kv.put(put("a", "1")).getHeader();
     assertThat(header.getClusterId()).isEqualTo(99);
     assertThat(header.getMemberId()).isEqualTo(LocalNode.SELF.value());
@@ -106,7 +106,7 @@ class KvServiceTest {
   }
 
   @Test
-  void checksComeInEtcdsOrder() {
+  void validatesRequestsInTheSameOrderAsEtcd() {
     String emptyKey = "etcdserver: key is not provided";
     assertRefused(Code.INVALID_ARGUMENT, emptyKey, () -> kv.put(put("", "1")));
     assertRefused(
@@ -138,7 +138,7 @@ class KvServiceTest {
   }
 
   @Test
-  void transactionsAreChecked() {
+  void rejectsInvalidTransactions() {
     assertRefused(
         Code.INVALID_ARGUMENT,
         "etcdserver: duplicate key given in txn request",
@@ -187,7 +187,7 @@ class KvServiceTest {
   }
 
   @Test
-  void readOnlyTransactionsLeaveNoTrace() {
+  void readOnlyTransactionsDoNotWriteToTheLog() {
     kv.put(put("a", "1"));
     long index = fixture.node.applied();
     RequestOp range =
@@ -201,7 +201,7 @@ class KvServiceTest {
   }
 
   @Test
-  void compaction() {
+  void rejectsReadsAndCompactionsAtACompactedRevision() {
     for (int i = 0; i < 5; i++) {
       kv.put(put("a", "" + i));
     }
@@ -217,7 +217,7 @@ class KvServiceTest {
   }
 
   @Test
-  void theOversizedIsRefused() {
+  void rejectsOversizedRequests() {
     assertRefused(
         Code.INVALID_ARGUMENT,
         "etcdserver: request is too large",
@@ -226,7 +226,7 @@ class KvServiceTest {
   }
 
   @Test
-  void faultsOfTheClusterHaveEtcdsTexts() {
+  void clusterFailuresUseEtcdsErrorMessages() {
     fixture.node.fail(RaftException.Reason.NO_LEADER);
     assertRefused(Code.UNAVAILABLE, "etcdserver: request timed out", () -> kv.put(put("a", "1")));
     fixture.node.fail(RaftException.Reason.TIMEOUT);
@@ -247,7 +247,7 @@ class KvServiceTest {
   }
 
   @Test
-  void whoRequiresALeaderIsToldAtOnce() {
+  void aRequestThatRequiresALeaderFailsWithoutOne() {
     Metadata metadata = new Metadata();
     metadata.put(Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER), "true");
     var strict = kv.withInterceptors(MetadataUtils.newAttachHeadersInterceptor(metadata));
@@ -261,7 +261,7 @@ class KvServiceTest {
     assertThat(status.getErrorsList()).containsExactly("etcdserver: no leader");
   }
 
-  /** Nobody may write, and what was compacted is freed none the less. */
+  /** Compaction frees memory even while writes are rejected. */
   @Test
   @Tag("slow")
   void compactionMakesRoomInAFullStore() throws IOException {
@@ -293,9 +293,9 @@ class KvServiceTest {
     }
   }
 
-  /** Other nodes may have more memory, and take what this one cannot carry. */
+  /** Nodes with more memory may accept writes that exceed this node's quota. */
   @Test
-  void aNodeRaisesTheAlarmForWhatOthersTook() throws IOException {
+  void raisesTheNoSpaceAlarmWhenReplicatedWritesExceedTheQuota() throws IOException {
     try (ApiFixture small = new ApiFixture(new KvLimits(4_000, 10, 100))) {
       small.node.propose(KvCommand.put(put("key", "x".repeat(5_000)))).join();
       Await.until("the alarm is raised", () -> small.machine.reader().hasNoSpaceAlarm());
@@ -306,7 +306,7 @@ class KvServiceTest {
   }
 
   @Test
-  void theQuotaRaisesAnAlarmThatStops() throws IOException {
+  void exceedingTheQuotaBlocksPutsButAllowsReadsAndDeletes() throws IOException {
     try (ApiFixture small = new ApiFixture(new KvLimits(4_000, 10, 100))) {
       var stub = KVGrpc.newBlockingStub(small.channel);
       assertRefused(

@@ -75,7 +75,7 @@ class LeaseServiceTest {
   }
 
   @Test
-  void grantsHaveLimits() {
+  void enforcesLimitsOnLeaseGrants() {
     assertThat(grant(0, 60).getID()).isPositive();
     assertThat(grant(5, 1).getTTL()).isEqualTo(2);
     assertThat(grant(6, -1).getTTL()).isEqualTo(2);
@@ -90,7 +90,7 @@ class LeaseServiceTest {
   }
 
   @Test
-  void timeToLiveTellsWhatIsLeftAndWhatHangsOnIt() {
+  void timeToLiveReturnsTheRemainingTtlAndAttachedKeys() {
     grant(5, 60);
     attach(5);
     fixture.pass(Duration.ofSeconds(20));
@@ -105,7 +105,7 @@ class LeaseServiceTest {
 
   /** Another node has applied the grant and answered its client; the leader is about to. */
   @Test
-  void aLeaseThatOthersKnowAlreadyIsNotSaidToBeGone() {
+  void findsALeaseThatIsCommittedButNotYetApplied() {
     for (boolean renewed : new boolean[] {true, false}) {
       long id = renewed ? 5 : 6;
       fixture.node.committed(
@@ -173,7 +173,7 @@ class LeaseServiceTest {
   }
 
   @Test
-  void leasesAreListedInTheOrderInWhichTheyRunOut() {
+  void listsLeasesInOrderOfExpiry() {
     grant(1, 300);
     grant(2, 100);
     grant(3, 200);
@@ -182,7 +182,7 @@ class LeaseServiceTest {
   }
 
   @Test
-  void aLeaseThatRunsOutTakesItsKeysAlong() {
+  void leaseExpiryDeletesTheAttachedKeys() {
     CollectingObserver<WatchResponse> watch = new CollectingObserver<>();
     WatchGrpc.newStub(fixture.channel)
         .watch(watch)
@@ -204,7 +204,7 @@ class LeaseServiceTest {
 
   /** A grant and a revocation between two looks of the clock must not hide each other. */
   @Test
-  void aLeaseGrantedAsAnotherIsRevokedRunsOutToo() {
+  void aLeaseGrantedDuringAnotherRevocationStillExpires() {
     CollectingObserver<WatchResponse> watch = new CollectingObserver<>();
     WatchGrpc.newStub(fixture.channel)
         .watch(watch)
@@ -223,7 +223,7 @@ class LeaseServiceTest {
   }
 
   @Test
-  void renewalsKeepItAlive() {
+  void renewalsKeepALeaseAlive() {
     grant(5, 100);
     attach(5);
     CollectingObserver<LeaseKeepAliveResponse> replies = new CollectingObserver<>();

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** A group of one that applies a command the moment it is proposed; it can be told to fail. */
+/** A single-node group that applies each proposal immediately. Tests can inject failures. */
 final class LocalNode implements RaftNode {
 
   static final NodeId SELF = new NodeId(0x51);

@@ -144,7 +144,7 @@ class LockAndElectionTest {
   }
 
   @Test
-  void aCancelledCallDeletesItsKey() {
+  void aCanceledCallDeletesItsKey() {
     lock(A);
     try (var context = Context.ROOT.withCancellation()) {
       waiter(B, context);
@@ -155,7 +155,7 @@ class LockAndElectionTest {
 
   /** The cancellation may arrive late, at a node other than the one that serves the retry. */
   @Test
-  void aCancelledCallDoesNotDeleteTheKeyOfItsRetry() {
+  void aCanceledCallDoesNotDeleteTheKeyOfItsRetry() {
     lock(A);
     CollectingObserver<LockResponse> retry;
     long applied;

@@ -180,7 +180,7 @@ class LoginTest {
   }
 
   @Test
-  void theInitialRootPasswordClosesTheStoreAndIsAppliedOnce() throws Exception {
+  void theInitialRootPasswordEnablesAuthenticationAndIsAppliedOnce() throws Exception {
     try (var secured =
         new ApiFixture(KvLimits.DEFAULT, Optional.of("first"), new HistoryRetention.All())) {
       AuthClient client = AuthClient.anonymous(secured);
@@ -199,7 +199,7 @@ class LoginTest {
   }
 
   @Test
-  void hashingIsBoundedAndSkipsCancelledRequests() {
+  void hashingIsBoundedAndSkipsCanceledRequests() {
     var started = new CompletableFuture<Boolean>();
     var release = new CompletableFuture<Boolean>();
     try (var passwords = new Passwords(AuthConfig.MIN_BCRYPT_COST, 1, 1)) {

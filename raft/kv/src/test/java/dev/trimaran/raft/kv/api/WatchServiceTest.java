@@ -65,7 +65,7 @@ class WatchServiceTest {
   }
 
   @Test
-  void theCreatedReplyComesFirstThenHistoryThenNews() {
+  void sendsTheCreatedResponseThenPastEventsThenNewEvents() {
     put("a", "1");
     put("a", "2");
     WatchResponse created = create(key("a").setStartRevision(2).setPrevKv(true));
@@ -88,7 +88,7 @@ class WatchServiceTest {
   }
 
   @Test
-  void idsAreGivenOrChosenOnce() {
+  void assignsWatchIdsAndRejectsDuplicateIdsAndEmptyRanges() {
     assertThat(create(key("a")).getWatchId()).isZero();
     assertThat(create(key("a").setWatchId(1)).getWatchId()).isEqualTo(1);
     assertThat(create(key("a")).getWatchId()).isEqualTo(2);
@@ -104,7 +104,7 @@ class WatchServiceTest {
   }
 
   @Test
-  void aCancelledWatchIsSilent() {
+  void aCanceledWatchReceivesNoEvents() {
     create(key("a"));
     requests.onNext(
         WatchRequest.newBuilder()
@@ -123,7 +123,7 @@ class WatchServiceTest {
   }
 
   @Test
-  void aStartThatIsCompactedCancels() {
+  void cancelsAWatchThatStartsAtACompactedRevision() {
     put("a", "1");
     put("a", "2");
     kv.compact(CompactionRequest.newBuilder().setRevision(3).build());
@@ -135,7 +135,7 @@ class WatchServiceTest {
   }
 
   @Test
-  void filtersAndWholeRevisions() {
+  void filtersEventsAndDeliversEachRevisionInOneResponse() {
     create(key("a").setRangeEnd(bytes("b")).addFilters(FilterType.NOPUT));
     create(WatchCreateRequest.newBuilder().setRangeEnd(ByteString.copyFrom(new byte[1])));
     TxnRequest.Builder txn = TxnRequest.newBuilder();
@@ -152,9 +152,9 @@ class WatchServiceTest {
     assertThat(replies.next().getEvents(0).getKv().getKey().toStringUtf8()).isEqualTo("a2");
   }
 
-  /** One revision, with what was before it, is more than one message may hold. */
+  /** One revision, including its previous values, exceeds the maximum message size. */
   @Test
-  void whatIsLargeIsFragmented() {
+  void fragmentsLargeResponses() {
     ByteString value = bytes("x".repeat(700_000));
     TxnRequest.Builder txn = TxnRequest.newBuilder();
     for (String key : new String[] {"a1", "a2"}) {
@@ -182,7 +182,7 @@ class WatchServiceTest {
 
   /** History comes in messages of a moderate size, however much there is. */
   @Test
-  void aWatchCatchesUpByAndBy() {
+  void aWatchCatchesUpInResponsesOfBoundedSize() {
     for (int i = 0; i < 6; i++) {
       put("a" + i, "x".repeat(400_000));
     }
@@ -196,7 +196,7 @@ class WatchServiceTest {
   }
 
   @Test
-  void progressIsToldOnRequest() {
+  void reportsProgressOnRequest() {
     create(key("a"));
     put("z", "1");
     requests.onNext(
@@ -209,9 +209,9 @@ class WatchServiceTest {
     assertThat(progress.getEventsCount()).isZero();
   }
 
-  /** A client resumes after the revision that it was told, and would get what it did not want. */
+  /** A client resumes after the reported revision, so it would receive events before its start. */
   @Test
-  void aWatchOfTheFutureHearsOfNoProgressBeforeItsStart() {
+  void reportsNoProgressBeforeAWatchsStartRevision() {
     create(key("a").setStartRevision(4));
     requests.onNext(
         WatchRequest.newBuilder()
@@ -226,7 +226,7 @@ class WatchServiceTest {
   }
 
   @Test
-  void aWatchThatAsksForItHearsOfProgressAfterEachInterval() {
+  void sendsPeriodicProgressNotificationsWhenRequested() {
     create(key("a"));
     create(key("b").setProgressNotify(true));
     put("z", "1");
@@ -257,7 +257,7 @@ class WatchServiceTest {
   }
 
   @Test
-  void whoRequiresALeaderMayOpenAStreamWhileOneIsElected() {
+  void aStreamThatRequiresALeaderCanOpenDuringAnElection() {
     fixture.node.lead(null);
     CollectingObserver<WatchResponse> early = strict();
     assertThat(early.next().getCreated()).isTrue();
@@ -267,7 +267,7 @@ class WatchServiceTest {
   }
 
   @Test
-  void whoRequiresALeaderLosesTheStreamWithIt() {
+  void aStreamThatRequiresALeaderClosesWhenTheLeaderIsLost() {
     CollectingObserver<WatchResponse> strict = strict();
     assertThat(strict.next().getCreated()).isTrue();
     fixture.node.lead(null);

@@ -225,7 +225,7 @@ class AuthAtApplyTest {
   }
 
   @Test
-  void aLoginEndsWithItsPasswordOrItsUserAndSurvivesOtherChanges() {
+  void onlyAPasswordChangeOrUserDeletionInvalidatesAuthentication() {
     Caller bob = store.addUser("bob", permission(WRITE, "b", ""));
     assertThat(store.as(alice, put("a"))).isNull();
 

@@ -16,9 +16,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Random commands against the naive model: at every revision not compacted the machine shows what
- * the model shows; a machine restored from a snapshot cannot be told from the one it was taken of,
- * by its reads or by its hash, even when the snapshot was written while commands were applied.
+ * Runs random commands against a naive model. The machine must match the model at every uncompacted
+ * revision. A machine restored from a snapshot must have the same reads and hash as the original,
+ * even if commands were applied while the snapshot was written.
  */
 class KvMachinePropertyTest {
 

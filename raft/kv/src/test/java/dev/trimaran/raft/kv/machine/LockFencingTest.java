@@ -25,10 +25,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Row 28 of the bugs that Raft systems shipped: a lock under a lease is no mutual exclusion. A
- * holder that pauses longer than its lease goes on as if it held the lock. What protects the data
- * is the lock's create revision, compared in the transaction that writes: it fences off the late
- * holder, whatever leader and node it talks to.
+ * A lock under a lease does not guarantee mutual exclusion. A holder that pauses longer than its
+ * lease continues as if it held the lock. What protects the data is the lock's create revision,
+ * compared in the transaction that writes: it fences off the late holder, whatever leader and node
+ * it talks to.
  */
 @Tag("slow")
 @Tag("seeded")
@@ -38,7 +38,7 @@ class LockFencingTest {
   private static final Set<NodeId> VOTERS = Set.of(new NodeId(1), new NodeId(2), new NodeId(3));
 
   @Test
-  void aHolderWhoseLeaseRanOutIsFencedOffByTheRevision() {
+  void aLockHolderWithAnExpiredLeaseIsFencedByTheRevision() {
     SeedRunner.run(Seeds.first(), Seeds.count(5), simulation -> new Story(simulation).play());
   }
 

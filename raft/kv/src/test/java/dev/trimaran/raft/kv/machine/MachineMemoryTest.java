@@ -35,7 +35,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What committed commands make every member allocate and retain. */
+/** The memory that committed commands make every member allocate and retain. */
 class MachineMemoryTest {
 
   private final MemoryAccount memory =

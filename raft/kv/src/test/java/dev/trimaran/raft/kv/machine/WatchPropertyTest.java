@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Whatever its sink does, a watch tells exactly the changes of its range from its start on, each
- * once, in order, a revision never split between two tellings.
+ * However its sink behaves, a watch delivers every change in its range from its start revision,
+ * exactly once and in order. It never splits a revision between two deliveries.
  */
 class WatchPropertyTest {
 
@@ -78,7 +78,7 @@ class WatchPropertyTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Tag("seeded")
-  void watchesTellTheLog(long seed) {
+  void watchEventsMatchTheHistoryOfWrites(long seed) {
     var random = new SeededRandomness(seed);
     for (int step = 0; step < 800; step++) {
       write(random, step);

@@ -68,7 +68,7 @@ class WatchRestoreTest {
   }
 
   @Test
-  void aWatchThatCatchesUpMeanwhileMissesNothing() throws Exception {
+  void aWatchThatCatchesUpDuringARestoreDoesNotMissEvents() throws Exception {
     KvMachine machine = filled(BEFORE);
     var sink = new Slow();
     KeySpan span = KeySpan.of("k".getBytes(UTF_8), "l".getBytes(UTF_8));

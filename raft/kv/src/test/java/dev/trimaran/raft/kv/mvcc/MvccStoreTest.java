@@ -27,9 +27,9 @@ class MvccStoreTest {
     store.publish();
   }
 
-  /** A scan that never ends sees what it saw first, and memory is freed beside it. */
+  /** A long-running scan keeps a consistent view while compaction frees memory. */
   @Test
-  void readersDoNotKeepCompactionFromFreeing() throws Exception {
+  void readersDoNotPreventCompactionFromFreeingMemory() throws Exception {
     putAll();
     long before = store.sizeBytes();
     putAll();
