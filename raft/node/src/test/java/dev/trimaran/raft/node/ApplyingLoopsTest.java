@@ -89,13 +89,13 @@ class ApplyingLoopsTest {
     assertThat(done).isCompleted();
   }
 
-  /** Runs what the other loop does at this moment; fails when that has to wait for this one. */
+  /** Runs the other loop's work now, and fails if that work blocks on the current loop. */
   private static void beside(Runnable other) {
     CompletableFuture.runAsync(other).orTimeout(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
   }
 
   @Test
-  void theApplierThatFindsTheDriverApplyingComesBackAfterwards() throws IOException {
+  void theApplierDefersASnapshotWhileTheDriverIsApplying() throws IOException {
     RaftNode node = start();
     CompletableFuture<Long> snapshot =
         node.propose("x".getBytes(UTF_8))
@@ -110,7 +110,7 @@ class ApplyingLoopsTest {
   }
 
   @Test
-  void theDriverThatFindsTheApplierAtWorkLeavesItWhatIsCommitted() throws IOException {
+  void theDriverLeavesCommittedEntriesToABusyApplier() throws IOException {
     RaftNode node = start();
     CompletableFuture<StateMachine.Result> written =
         node.takeSnapshot()

@@ -57,7 +57,7 @@ class ClusterSimulationTest {
 
   @Test
   @Tag("seeded")
-  void keepsEverythingWhenAllLosePowerAtOnce() {
+  void losesNoDataWhenAllNodesLosePowerAtOnce() {
     Seeds.forEach(
         10,
         seed -> {
@@ -108,7 +108,7 @@ class ClusterSimulationTest {
   }
 
   @Test
-  void readsOnEveryNodeSeeWhatWasAcknowledgedBefore() {
+  void readsOnEveryNodeSeeAcknowledgedWrites() {
     SimulatedCluster cluster = new SimulatedCluster(3, 3).startAll();
     cluster.leader();
     for (int i = 0; i < 30; i++) {

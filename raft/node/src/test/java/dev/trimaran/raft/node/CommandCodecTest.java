@@ -41,7 +41,7 @@ class CommandCodecTest {
   }
 
   @Test
-  void whatIsNoCommandHasNoEffect() {
+  void anEntryThatIsNotACommandHasNoEffect() {
     assertThat(apply(new byte[0])).isNull();
     assertThat(apply(new byte[] {1, 2, 3})).isNull();
     assertThat(apply(CommandCodec.encode(7, 1, 2, new byte[3]))).isNull();

@@ -30,7 +30,7 @@ class DamagedFilesTest {
   private static final NodeId ONE = new NodeId(1);
   private static final int COMMANDS = 40;
 
-  /** What becomes of a file; null when it is gone. */
+  /** The damage done to a file. A null result means that the file is deleted. */
   private interface Change {
     byte @Nullable [] of(byte[] before);
   }
@@ -145,7 +145,7 @@ class DamagedFilesTest {
   @ParameterizedTest
   @EnumSource(Retention.class)
   @Tag("slow")
-  void aNodeAloneKeepsItsDataOrSaysWhatToKeep(Retention retention) {
+  void aSingleNodeWithCorruptFilesRecoversOrAdvisesKeepingItsDirectory(Retention retention) {
     Map<String, String> refusals = refusals(1, retention, Damage.values());
     assertThat(refusals.values())
         .isNotEmpty()
@@ -159,14 +159,14 @@ class DamagedFilesTest {
   @ParameterizedTest
   @EnumSource(Retention.class)
   @Tag("slow")
-  void oneOfThreeHealsItself(Retention retention) {
+  void aNodeWithCorruptFilesRecoversFromItsPeers(Retention retention) {
     assertThat(refusals(3, retention, Damage.TAIL, Damage.EMPTY, Damage.MISSING)).isEmpty();
   }
 
   @Tag("slow")
   @ParameterizedTest
   @EnumSource(Retention.class)
-  void oneOfThreeHealsEveryOtherKindOfDamage(Retention retention) {
+  void aNodeRecoversFromItsPeersAfterOtherKindsOfCorruption(Retention retention) {
     Damage[] damages = {Damage.HEAD, Damage.EARLY, Damage.MIDDLE, Damage.LAST_SECTORS, Damage.HALF};
     assertThat(refusals(3, retention, damages)).isEmpty();
   }
@@ -191,7 +191,7 @@ class DamagedFilesTest {
   }
 
   @Test
-  void aFileOfALaterReleaseIsNoDamage() {
+  void aFileFromANewerReleaseIsNotTreatedAsCorrupt() {
     SimulatedCluster cluster = written(1, Retention.KEEP);
     Map<String, byte[]> whole = new TreeMap<>(cluster.simulation.disk(ONE).copy());
     String latest = latest(whole);

@@ -28,7 +28,7 @@ final class DigestMachine implements StateMachine {
     return digest;
   }
 
-  /** Commands applied by this life, not taken from a snapshot. */
+  /** Commands applied by this incarnation, excluding those restored from a snapshot. */
   long applied() {
     return applied;
   }

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Whatever is lost, repeated, reordered, cut, killed or torn: what was acknowledged is applied, and
- * nothing is applied twice.
+ * Acknowledged commands are applied, and no command is applied twice, despite lost, duplicated and
+ * reordered messages, network partitions, crashes and torn writes.
  */
 @Tag("slow")
 @Tag("seeded")
@@ -29,7 +29,7 @@ class ExactlyOncePropertyTest {
   private static final int SEEDS = 30;
 
   @Test
-  void acknowledgedIsAppliedAndNothingTwice() {
+  void acknowledgedCommandsAreAppliedExactlyOnce() {
     var acknowledged = new AtomicLong();
     int seeds = Seeds.count(SEEDS);
     SeedRunner.run(Seeds.first(), seeds, simulation -> acknowledged.addAndGet(run(simulation)));

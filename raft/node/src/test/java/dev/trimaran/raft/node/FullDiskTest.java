@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Not a byte is free: the log goes on in what it has, and all else waits. */
+/** On a full disk, the log uses its preallocated space, and all other writes wait. */
 class FullDiskTest {
 
   private static final NodeId ONE = new NodeId(1);
@@ -44,7 +44,7 @@ class FullDiskTest {
   }
 
   @Test
-  void aNodeRefusesProposalsAndServesReadsAndStarts() {
+  void aNodeWithAFullDiskRejectsProposalsButServesReadsAndRestarts() {
     SimulatedCluster cluster = cluster(1);
     cluster.config = cluster.config.withWal(new WalConfig(64 << 10, 16 << 10, 1, 1 << 20));
     cluster.startAll();
@@ -72,7 +72,7 @@ class FullDiskTest {
 
   /** A leader without room hands over to one that has some. */
   @Test
-  void aClusterWhoseLeaderIsFullTakesWrites() {
+  void theClusterAcceptsWritesWhenTheLeadersDiskIsFull() {
     SimulatedCluster cluster = new SimulatedCluster(7, 3);
     cluster.config = cluster.config.withWal(new WalConfig(64 << 10, 16 << 10, 1, 1 << 20));
     cluster.startAll();
@@ -90,7 +90,7 @@ class FullDiskTest {
 
   /** The others had no room either when they were asked first. */
   @Test
-  void aLeaderWithoutRoomAsksAgainAfterAMinute() {
+  void aLeaderWithAFullDiskRetriesTheLeadershipTransfer() {
     SimulatedCluster cluster = new SimulatedCluster(7, 3);
     cluster.config = cluster.config.withWal(new WalConfig(64 << 10, 16 << 10, 1, 1 << 20));
     NodeId leader = cluster.startAll().leader();
@@ -103,9 +103,9 @@ class FullDiskTest {
     assertThat(cluster.leader()).isEqualTo(other);
   }
 
-  /** It cannot store what the others commit, so it cannot tell what a read is to see. */
+  /** The node cannot store newly committed entries, so it cannot serve a linearizable read. */
   @Test
-  void aReadOfANodeThatFallsBehindEnds() {
+  void aReadFailsOnANodeThatLagsBecauseItsDiskIsFull() {
     SimulatedCluster cluster = new SimulatedCluster(7, 3);
     cluster.config = cluster.config.withWal(new WalConfig(64 << 10, 16 << 10, 1, 1 << 20));
     NodeId full = cluster.startAll().leader();
@@ -123,7 +123,7 @@ class FullDiskTest {
   }
 
   @Test
-  void aSnapshotIsGivenUpAndTheNextOneTaken() {
+  void aFullDiskAbortsASnapshotAndALaterSnapshotSucceeds() {
     SimulatedCluster cluster = cluster(1).startAll();
     cluster.put(ONE, "before");
     full(cluster, ONE);
@@ -143,7 +143,7 @@ class FullDiskTest {
   }
 
   @Test
-  void aNewNodeWaitsForRoom() {
+  void aNewNodeWaitsForDiskSpace() {
     SimulatedCluster cluster = cluster(1);
     cluster.simulation.disk(ONE).settings(FULL);
     cluster.startAll();
@@ -155,7 +155,7 @@ class FullDiskTest {
 
   /** Without its directory's number on the disk it would be a stranger after a restart. */
   @Test
-  void aNewNodeIsKnownAgainHoweverLittleRoomThereWas() {
+  void aNodeFirstStartedOnANearlyFullDiskIsAcceptedAfterARestart() {
     SimulatedCluster cluster = cluster(3);
     cluster.simulation.disk(ONE).settings(DiskSettings.HEALTHY.withCapacity(LITTLE));
     cluster.startAll();
@@ -168,9 +168,9 @@ class FullDiskTest {
     assertThat(cluster.node(ONE).stopped()).isNotDone();
   }
 
-  /** A peer whose directory was lost: who has no room to note the new one hears it later. */
+  /** A node with a full disk cannot record a wiped peer's new directory until it has space. */
   @Test
-  void aNewDirectoryOfAPeerIsNotedLater() {
+  void recordsAPeersNewDirectoryOnceDiskSpaceIsAvailable() {
     SimulatedCluster cluster = cluster(3).startAll();
     put(cluster, cluster.leader(), 1);
     full(cluster, ONE);
@@ -187,7 +187,7 @@ class FullDiskTest {
   }
 
   @Test
-  void aSnapshotOfTheLeaderIsReceivedLater() {
+  void receivesTheLeadersSnapshotOnceDiskSpaceIsAvailable() {
     SimulatedCluster cluster = cluster(3).startAll();
     NodeId leader = cluster.leader();
     NodeId behind = leader.equals(ONE) ? TWO : ONE;

@@ -194,7 +194,7 @@ class HealingTest {
   }
 
   @Test
-  void oneOfTwoVotersRefusesAndNamesRecover() {
+  void aCorruptVoterInATwoNodeGroupFailsToStartAndSuggestsRecovery() {
     start(2, Retention.COMPACT);
     write(5);
     killAndDamage(ONE, segment(1));

@@ -136,7 +136,7 @@ class JoiningTest {
   }
 
   @Test
-  void aLaterMemberThatLostItsDirectoryMustBeToldToRejoin() {
+  void aWipedAddedMemberRequiresAnExplicitRejoin() {
     SimulatedCluster group = grown();
     group.wipe(3);
     group.start(3);
@@ -194,7 +194,7 @@ class JoiningTest {
   }
 
   @Test
-  void aFounderThatSleptThroughTheReplacementOfAllOthersCatchesUp() {
+  void aFounderThatWasOfflineWhileAllPeersWereReplacedCatchesUp() {
     SimulatedCluster group = founded(3);
     group.awaitSame();
     group.crash(3);
@@ -210,7 +210,7 @@ class JoiningTest {
   }
 
   @Test
-  void anOlderCopyIsDetectedByMembersThatItDoesNotKnow() {
+  void aStaleBackupIsDetectedByMembersAddedSince() {
     SimulatedCluster group = founded(3);
     group.awaitSame();
     Map<String, byte[]> copy = files(group, 3);
@@ -229,7 +229,7 @@ class JoiningTest {
   }
 
   @Test
-  void anOlderCopyOfTheOnlyVoterStopsWhenAnotherLeaderReachesIt() {
+  void aStaleBackupOfTheOnlyVoterStopsWhenAnotherLeaderContactsIt() {
     SimulatedCluster group = founded(1);
     group.addLearners(2, 3);
     Map<String, byte[]> copy = files(group, 1);

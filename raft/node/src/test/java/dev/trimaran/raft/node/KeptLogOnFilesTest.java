@@ -106,7 +106,7 @@ class KeptLogOnFilesTest {
     return commands;
   }
 
-  /** Reads at random until told to stop; is interrupted now and then. */
+  /** Reads random entries until it is stopped, and is occasionally interrupted. */
   private static long readAtRandom(LogReader log, Random random, BooleanSupplier done) {
     long read = 0;
     while (!done.getAsBoolean() || read == 0) {
@@ -130,8 +130,7 @@ class KeptLogOnFilesTest {
   }
 
   @Test
-  void entriesAreReadByManyThreadsWhileTheLogGrowsAndARestartReplaysFromTheCheckpoint()
-      throws Exception {
+  void supportsConcurrentReadsDuringAppendsAndReplaysFromTheCheckpoint() throws Exception {
     NodeId id = new NodeId(1);
     try (Running running = start(id, Set.of(id), Map.of())) {
       RaftNode node = running.node();

@@ -93,7 +93,7 @@ class LogImportTest {
   }
 
   @Test
-  void nodesOfANewClusterGoOnWhereTheOldOneWas() throws IOException {
+  void aNewClusterContinuesFromAnImportedLog() throws IOException {
     DigestMachine old = new DigestMachine();
     List<Entry> entries = new ArrayList<>(written(old));
     // The old cluster's members are not the new one's.
@@ -148,7 +148,7 @@ class LogImportTest {
   }
 
   @Test
-  void aDirectoryThatHasALogAndALogWithAGapAreRefused() throws IOException {
+  void rejectsAnImportIntoAnExistingLogOrWithAGap() throws IOException {
     List<Entry> entries = written(new DigestMachine());
     NodeId first = VOTERS.iterator().next();
     List<Entry> gap = new ArrayList<>(entries);
@@ -164,7 +164,7 @@ class LogImportTest {
   }
 
   @Test
-  void aLogThatTheDiskHasNoRoomForIsGivenUp() throws IOException {
+  void abortsAnImportWhenTheDiskIsFull() throws IOException {
     List<Entry> entries = written(new DigestMachine());
     NodeId first = VOTERS.iterator().next();
     simulation.disk(first).settings(DiskSettings.HEALTHY.withCapacity(130 << 10));

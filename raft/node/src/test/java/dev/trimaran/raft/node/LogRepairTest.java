@@ -73,8 +73,8 @@ class LogRepairTest {
   }
 
   /**
-   * Changes a bit of an entry of the first segments. What stands between entries is read at starts
-   * only: a bit there is put back.
+   * Flips a bit of an entry in the first segments. A flip between entries is reverted, because
+   * those bytes are read only at startup.
    */
   private static void rot(SimulatedCluster cluster, NodeId id, List<Entry> model, long seed) {
     SeededRandomness random = new SeededRandomness(seed);
@@ -123,7 +123,7 @@ class LogRepairTest {
 
   @Test
   @Tag("slow")
-  void aSectorThatCannotBeReadIsMendedToo() throws IOException {
+  void repairsAnUnreadableSector() throws IOException {
     SimulatedCluster cluster = cluster(4);
     NodeId victim = cluster.ids.getFirst();
     List<Entry> model = all(cluster, victim);
@@ -133,7 +133,7 @@ class LogRepairTest {
   }
 
   @Test
-  void aLeaderMendsItsLogForAFollowerThatHasLostItsOwn() throws IOException {
+  void aLeaderRepairsItsLogToReplicateToAWipedFollower() throws IOException {
     SimulatedCluster cluster = cluster(1);
     NodeId leader = cluster.leader();
     NodeId follower =
@@ -147,7 +147,7 @@ class LogRepairTest {
   }
 
   @Test
-  void withoutTheOthersItStaysAndIsTriedAgainLater() throws IOException {
+  void retriesARepairAfterANetworkPartitionHeals() throws IOException {
     SimulatedCluster cluster = cluster(2);
     NodeId victim = cluster.leader();
     List<Entry> model = all(cluster, victim);
@@ -162,7 +162,7 @@ class LogRepairTest {
   }
 
   @Test
-  void aNodeAloneSaysWhatToDo() throws IOException {
+  void aSingleNodeReportsHowToRecoverFromCorruption() throws IOException {
     SimulatedCluster cluster = new SimulatedCluster(3, 1);
     cluster.config = cluster.config.withRetention(Retention.KEEP);
     cluster.startAll();

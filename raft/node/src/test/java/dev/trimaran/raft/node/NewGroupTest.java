@@ -59,7 +59,7 @@ class NewGroupTest {
   }
 
   @Test
-  void aNodeWithAnEmptyDirectoryDoesNot() throws IOException {
+  void aWipedNodeDoesNotGiveANewGroupAMajority() throws IOException {
     simulation.crash(id(1));
     upgrade(2);
     simulation.crash(id(3));
@@ -68,7 +68,7 @@ class NewGroupTest {
   }
 
   @Test
-  void aCopyFromBeforeTheUpgradeIsStillRejected() throws IOException {
+  void aBackupFromBeforeTheUpgradeIsStillRejected() throws IOException {
     Map<String, byte[]> copy = simulation.disk(id(3)).copy();
     assertThat(serves(upgrade(3))).isTrue();
     simulation.crash(id(1));

@@ -34,7 +34,7 @@ class NodeTest {
   }
 
   @Test
-  void row20SingleNodeAcknowledgesOnlyWhatIsForced() {
+  void aSingleNodeAcknowledgesOnlyAfterFsync() {
     SimulatedCluster cluster = new SimulatedCluster(1, 1).startAll();
     cluster.leader();
     DiskSettings slow = DiskSettings.HEALTHY.slower(1000).withSurvival(0);
@@ -56,7 +56,7 @@ class NodeTest {
   }
 
   @Test
-  void row23FailedSyncStopsTheNodeAndAcknowledgesNothing() {
+  void aFailedFsyncStopsTheNodeWithoutAcknowledgingTheWrite() {
     SimulatedCluster cluster = new SimulatedCluster(2, 1).startAll();
     cluster.leader();
     cluster.put(ONE, "before");
@@ -72,7 +72,7 @@ class NodeTest {
   }
 
   @Test
-  void row23FailedSyncOfALeaderLetsAnotherLead() {
+  void aFailedFsyncOnTheLeaderCausesAFailover() {
     SimulatedCluster cluster = new SimulatedCluster(3, 3).startAll();
     NodeId leader = cluster.leader();
     cluster.put(leader, "before");
@@ -89,7 +89,7 @@ class NodeTest {
   @Test
   @Tag("seeded")
   @Tag("slow")
-  void row12PartialSnapshotIsNeverAccepted() {
+  void neverAcceptsAPartialSnapshot() {
     Seeds.forEach(
         30,
         seed -> {
@@ -114,7 +114,7 @@ class NodeTest {
         });
   }
 
-  /** A loop that looks every 10 ms at what has come, however often it is woken. */
+  /** A loop that polls every 10 ms, however often it is woken. */
   private static Poller seldom(Poller poller) {
     return new Poller() {
       private long next = Long.MIN_VALUE;
@@ -153,7 +153,7 @@ class NodeTest {
   }
 
   @Test
-  void aSnapshotIsTakenWhenItIsAskedForWhateverThePolicySays() {
+  void takesARequestedSnapshotRegardlessOfThePolicy() {
     SimulatedCluster cluster = new SimulatedCluster(14, 1);
     cluster.snapshots = new SnapshotPolicy(Long.MAX_VALUE, Long.MAX_VALUE, 0);
     cluster.start(ONE);
@@ -182,7 +182,7 @@ class NodeTest {
   }
 
   @Test
-  void theOnlyVoterIsCurrentOnceItHasAppliedAll() {
+  void theOnlyVoterIsCurrentOnceItHasAppliedItsLog() {
     SimulatedCluster cluster = new SimulatedCluster(8, 1).startAll();
     cluster.leader();
     List<String> commands = new ArrayList<>();
@@ -198,7 +198,7 @@ class NodeTest {
   }
 
   @Test
-  void aLeaderWithPeersHasToAsk() {
+  void aLeaderWithPeersDoesNotAssumeThatItsStateIsCurrent() {
     SimulatedCluster cluster = new SimulatedCluster(9, 3).startAll();
     NodeId leader = cluster.leader();
     cluster.put(leader, "x");
@@ -206,7 +206,7 @@ class NodeTest {
   }
 
   @Test
-  void withoutALeaderProposalsFailForCertain() {
+  void proposalsFailDefinitelyWithoutALeader() {
     SimulatedCluster cluster = new SimulatedCluster(4, 3);
     cluster.start(ONE);
     CompletableFuture<StateMachine.Result> future = cluster.propose(ONE, "x");
@@ -218,7 +218,7 @@ class NodeTest {
   }
 
   @Test
-  void aLeaderThatIsCutOffDoesNotKnowTheOutcome() {
+  void aPartitionedLeaderReportsAnUnknownOutcome() {
     SimulatedCluster cluster = new SimulatedCluster(5, 3).startAll();
     NodeId leader = cluster.leader();
     cluster.simulation.network().isolate(leader);
@@ -231,7 +231,7 @@ class NodeTest {
   }
 
   @Test
-  void limitsAreSaid() {
+  void rejectsRequestsBeyondTheSizeAndQueueLimits() {
     SimulatedCluster cluster = new SimulatedCluster(6, 3);
     cluster.start(ONE);
     assertThat(reason(cluster.node(ONE).propose(new byte[10_001]))).isEqualTo(Reason.TOO_LARGE);
@@ -250,7 +250,7 @@ class NodeTest {
   }
 
   @Test
-  void asksAreAnsweredByPeersAndByOneself() {
+  void askReachesPeersAndTheLocalNodeAndReportsFailures() {
     SimulatedCluster cluster = new SimulatedCluster(8, 3).startAll();
     cluster.leader();
     cluster.ids.forEach(id ->
@@ -311,7 +311,7 @@ class NodeTest {
   }
 
   @Test
-  void aPauseOfAFollowerUnseatsNobody() {
+  void aPausedFollowerDoesNotDeposeTheLeader() {
     SimulatedCluster cluster = new SimulatedCluster(11, 3).startAll();
     NodeId leader = cluster.leader();
     long term = cluster.node(leader).view().term();
@@ -339,7 +339,7 @@ class NodeTest {
   }
 
   @Test
-  void aClusterInOneProcessForTheTestsOfOthers() throws IOException {
+  void theInProcessTestClusterSupportsFailoverAndRestart() throws IOException {
     Simulation simulation = new Simulation(13);
     RaftNodeConfig config = RaftNodeConfig.of(ONE, 7, Set.of(ONE, TWO, new NodeId(3)));
     RaftCluster<ListMachine> cluster =

@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * A voter whose disk was restored from a copy has forgotten what it acknowledged since, and for
- * whom it voted. It must not act on what it has, and it must not hang either.
+ * A voter restored from a backup has lost its later acknowledgments and votes. It must neither act
+ * on its stale state nor hang.
  */
 @Tag("slow")
 @Tag("seeded")
@@ -68,7 +68,7 @@ class OlderCopyTest {
 
   @ParameterizedTest
   @EnumSource(Retention.class)
-  void itCatchesUp(Retention retention) {
+  void aNodeRestoredFromABackupCatchesUp(Retention retention) {
     play(
         3,
         retention,
@@ -86,7 +86,7 @@ class OlderCopyTest {
 
   @ParameterizedTest
   @EnumSource(Retention.class)
-  void itCatchesUpWithALeaderOfALaterTerm(Retention retention) {
+  void aRestoredNodeCatchesUpWithALeaderOfALaterTerm(Retention retention) {
     play(
         3,
         retention,
@@ -103,10 +103,10 @@ class OlderCopyTest {
         });
   }
 
-  /** What it acknowledged with the leader alone must not be lost by its vote for the third. */
+  /** Electing the third node would lose entries that only the other two had acknowledged. */
   @ParameterizedTest
   @EnumSource(Retention.class)
-  void itElectsNobodyWhoLacksWhatItAcknowledged(Retention retention) {
+  void aRestoredNodeDoesNotElectALeaderMissingAcknowledgedEntries(Retention retention) {
     play(
         3,
         retention,
@@ -131,7 +131,7 @@ class OlderCopyTest {
 
   @ParameterizedTest
   @EnumSource(Retention.class)
-  void withoutItsFileOfMembersItCatchesUpToo(Retention retention) {
+  void aRestoredNodeCatchesUpWithoutItsMemberFile(Retention retention) {
     play(
         3,
         retention,
@@ -156,7 +156,7 @@ class OlderCopyTest {
   /** Copies of any age, again and again, while leaders change and others are down for a while. */
   @ParameterizedTest
   @EnumSource(Retention.class)
-  void nothingIsLostWheneverACopyComesBack(Retention retention) {
+  void restoringANodeAtAnyTimeLosesNoWrites(Retention retention) {
     play(
         5,
         retention,
@@ -188,7 +188,7 @@ class OlderCopyTest {
   /** Since the copy another node has got a new directory, and is none of its own to the copy. */
   @ParameterizedTest
   @EnumSource(Retention.class)
-  void itRefusesNobodyByWhatItKnewThen(Retention retention) {
+  void aRestoredNodeDoesNotRejectPeersBasedOnStaleRecords(Retention retention) {
     play(
         3,
         retention,
@@ -235,7 +235,7 @@ class OlderCopyTest {
   /** The copy was taken while the node came back from an older one, and one voter was down. */
   @ParameterizedTest
   @EnumSource(Retention.class)
-  void theSameCopyMayComeBackTwice(Retention retention) {
+  void theSameBackupCanBeRestoredTwice(Retention retention) {
     play(
         5,
         retention,
@@ -277,10 +277,10 @@ class OlderCopyTest {
         });
   }
 
-  /** As after a loss of power: nobody remembers anything but what is on the disks. */
+  /** As after a power failure, only the state on disk survives. */
   @ParameterizedTest
   @EnumSource(Retention.class)
-  void nobodyIsSuspectedWhenAllStartAtOnce(Retention retention) {
+  void aFullClusterRestartIsNotMistakenForARestore(Retention retention) {
     play(
         5,
         retention,

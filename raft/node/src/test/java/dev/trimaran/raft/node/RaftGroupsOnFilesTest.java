@@ -73,7 +73,7 @@ class RaftGroupsOnFilesTest {
   }
 
   @Test
-  void bothGroupsWorkAndFindTheirFilesAgain() throws Exception {
+  void twoGroupsCommitAndRecoverFromTheirOwnFiles() throws Exception {
     List<Running> all = startAll();
     List<CompletableFuture<?>> writes = new ArrayList<>();
     Await.until(

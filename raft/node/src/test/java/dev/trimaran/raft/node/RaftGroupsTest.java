@@ -56,7 +56,7 @@ class RaftGroupsTest {
     }
   }
 
-  /** Frames that {@code count} groups send in {@link #IDLE} while nobody proposes. */
+  /** Frames that {@code count} groups send in {@link #IDLE} without any proposals. */
   private static long idleFrames(Simulation simulation, int count) {
     AtomicLong frames = new AtomicLong();
     List<RaftNode> nodes = new ArrayList<>();

@@ -23,7 +23,7 @@ class ReplayedMachineTest {
 
   private final Simulation simulation = new Simulation(1);
 
-  /** A digest machine that has lost what its snapshots stand on. */
+  /** A digest machine that has lost the files that its snapshots depend on. */
   private static final class Forgetful implements StateMachine {
     private final DigestMachine machine = new DigestMachine();
 
@@ -99,7 +99,7 @@ class ReplayedMachineTest {
   }
 
   @Test
-  void aLogThatIsCompactedHasNothingToGive() throws IOException {
+  void startupFailsIfAReplayNeedsACompactedLog() throws IOException {
     write(Retention.COMPACT);
     assertThatThrownBy(
             () -> RaftNode.start(simulation.world(ID), config(Retention.COMPACT), new Forgetful()))

@@ -99,7 +99,7 @@ class ScrubTest {
   }
 
   @Test
-  void aNodeAloneReplacesTheFilesOfACompactedLog() {
+  void aSingleNodeReplacesTheCorruptFilesOfACompactedLog() {
     damageEachFile(1, Retention.COMPACT, used -> used / 2);
   }
 
@@ -125,7 +125,7 @@ class ScrubTest {
   }
 
   @Test
-  void damageThatNobodyCanRepairStaysInTheMetrics() {
+  void metricsKeepReportingUnrepairableCorruption() {
     start(1, Retention.KEEP);
     disk().flipBit(FIRST_SEGMENT, 8000, 0);
     assertThat(scrub()).isOne();

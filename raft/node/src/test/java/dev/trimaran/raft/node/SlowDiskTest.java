@@ -26,7 +26,7 @@ class SlowDiskTest {
         .orElseThrow();
   }
 
-  /** The only follower left cannot store what it got, but it is there. */
+  /** The only remaining follower cannot persist entries, but still responds. */
   @Test
   void leadershipAndReadsDoNotWaitForAFollowersDisk() {
     NodeId leader = cluster.startAll().leader();
@@ -49,7 +49,7 @@ class SlowDiskTest {
 
   /** Others commit without it, and it keeps all that in memory. */
   @Test
-  void aLeaderTakesNoMoreThanItMayHoldBack() {
+  void aLeaderWithASlowDiskBoundsItsUnsyncedEntries() {
     RaftLimits usual = RaftLimits.DEFAULT;
     int max = 1 << 20;
     int bytes = 9000;

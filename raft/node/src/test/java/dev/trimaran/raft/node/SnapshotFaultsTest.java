@@ -36,7 +36,7 @@ class SnapshotFaultsTest {
 
   /** The answer to a call for a snapshot may be the one that is being installed. */
   @Test
-  void oneIsAskedForWhileAnotherIsInstalled() {
+  void aSnapshotCanBeRequestedWhileAnotherIsBeingInstalled() {
     cluster.simulation.network().isolate(behind);
     miss();
     cluster.simulation.network().heal();
@@ -51,12 +51,12 @@ class SnapshotFaultsTest {
 
   /** The leader notices before its followers do, and takes another. */
   @Test
-  void oneWithAChangedBitIsNotSent() {
+  void doesNotSendASnapshotWithAFlippedBit() {
     spoil(false);
   }
 
   @Test
-  void oneWithABadSectorIsNotSent() {
+  void doesNotSendASnapshotWithABadSector() {
     spoil(true);
   }
 

@@ -56,7 +56,7 @@ class StartupAdviceTest {
   }
 
   @Test
-  void damageNamesTheFileOfItsOwnGroupAndOffersNoUselessDeletion() throws IOException {
+  void aCorruptionErrorNamesTheGroupsFileAndSuggestsNoUselessDeletion() throws IOException {
     Map<String, byte[]> files = written();
     segment(files)[520] ^= 1;
     simulation.disk(ONE).restore(files);
@@ -90,7 +90,7 @@ class StartupAdviceTest {
   }
 
   @Test
-  void aWrongConfigurationIsNotAnsweredWithAnEmptyDirectory() throws IOException {
+  void aConfigurationErrorDoesNotSuggestAnEmptyDirectory() throws IOException {
     written();
     for (RaftNodeConfig wrong :
         List.of(second.withSelf(new NodeId(2)), second.withRetention(Retention.COMPACT))) {
@@ -102,7 +102,7 @@ class StartupAdviceTest {
   }
 
   @Test
-  void oneOfTwoVotersIsNotAdvisedToRejoinBecauseThatNeverEnds() {
+  void doesNotSuggestRejoiningInAGroupOfTwoVoters() {
     SimulatedCluster cluster = new SimulatedCluster(2, 2).startAll();
     for (int i = 0; i < 3; i++) {
       cluster.put(cluster.leader(), "write");

@@ -8,15 +8,15 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * A sync fails, the node stops as it must, and whoever watches over it starts it again: that is a
- * retry too. The next life finds in the system's memory what the disk has not.
+ * Restarting a node after a failed fsync amounts to retrying the fsync: the next incarnation reads
+ * data from the page cache that never reached the disk.
  */
 class StartupSyncTest {
 
   private static final NodeId ONE = new NodeId(1);
   private static final DiskSettings MERCILESS = DiskSettings.HEALTHY.withSurvival(0);
 
-  /** So long that what is written after it lies in other pages, and does not save it by chance. */
+  /** Long enough that later writes use other pages, and cannot persist this value by accident. */
   private static final String B = "b".repeat(9000);
 
   private final SimulatedCluster cluster = new SimulatedCluster(7, 1);
@@ -32,7 +32,7 @@ class StartupSyncTest {
   }
 
   @Test
-  void whatTheNextLifeShowsOutlivesAPowerFailure() {
+  void entriesRecoveredAfterAFailedFsyncSurviveAPowerFailure() {
     stopsByASyncThatFails();
     cluster.simulation.disk(ONE).settings(MERCILESS);
     cluster.start(ONE);
@@ -45,7 +45,7 @@ class StartupSyncTest {
   }
 
   @Test
-  void aDiskThatStillFailsStopsTheNextLifeToo() {
+  void aPersistentFsyncFailureAlsoStopsTheRestartedNode() {
     stopsByASyncThatFails();
     RunningNode next = cluster.start(ONE);
     cluster.await(() -> next.stopped().isDone());

@@ -41,13 +41,13 @@ class StorageBugsTest {
   }
 
   @Test
-  void r9SnapshotWithoutLogResetIsFound() {
+  void detectsASnapshotInstalledWithoutALogReset() {
     int found = found(PlantedBug.SNAPSHOT_WITHOUT_LOG_RESET, GAP, StorageBugsTest::lagAndKill);
     assertThat(found).isGreaterThanOrEqualTo(SEEDS * 95 / 100);
   }
 
   @Test
-  void r10AcknowledgeBeforeFsyncIsFound() {
+  void detectsAnAcknowledgmentBeforeFsync() {
     int found = found(PlantedBug.ACKNOWLEDGE_BEFORE_FSYNC, LOST_WRITES, StorageBugsTest::losePower);
     assertThat(found).isGreaterThanOrEqualTo(SEEDS * 95 / 100);
   }

@@ -20,9 +20,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Row 25: a wiped voter that comes back under its old identity helps to elect a leader without what
- * it had acknowledged. It is refused; and when the operator lets it rejoin, it has no say until it
- * holds all that it may have promised.
+ * A wiped voter that restarts under its old identity could help elect a leader that lacks entries
+ * it had acknowledged, so its peers reject it. If the operator lets it rejoin, it does not count
+ * toward a quorum until it has every entry that it may have acknowledged.
  */
 @Tag("slow")
 @Tag("seeded")
@@ -31,7 +31,7 @@ class WipedVoterTest {
 
   private static final int SEEDS = Soak.size(3, 15);
 
-  /** What happens to a cluster that works, whose voter {@code wiped} loses its directory. */
+  /** A scenario on a healthy cluster whose voter {@code wiped} loses its directory. */
   private interface Story {
     void tell(SimulatedCluster cluster, NodeId leader, NodeId wiped, NodeId third);
   }
@@ -56,7 +56,7 @@ class WipedVoterTest {
     cluster.simulation.disk(id).wipe();
   }
 
-  /** What the leader and {@code wiped} alone acknowledged, the latter loses. */
+  /** {@code wiped} loses entries that only it and the leader had acknowledged. */
   private static void wipeWhatItHasAlone(
       SimulatedCluster cluster, NodeId leader, NodeId wiped, NodeId behind) {
     for (int i = 0; i < 20; i++) {
@@ -92,7 +92,7 @@ class WipedVoterTest {
 
   @ParameterizedTest
   @EnumSource(Retention.class)
-  void aWipedVoterIsRefusedAndElectsNobody(Retention retention) {
+  void aWipedVoterIsRejectedAndCannotElectALeader(Retention retention) {
     play(
         3,
         retention,
@@ -115,7 +115,7 @@ class WipedVoterTest {
 
   @ParameterizedTest
   @EnumSource(Retention.class)
-  void whoRejoinsHasNoSayUntilItHoldsWhatItMayHavePromised(Retention retention) {
+  void aRejoiningNodeDoesNotVoteUntilItHasCaughtUp(Retention retention) {
     play(
         3,
         retention,
@@ -150,14 +150,14 @@ class WipedVoterTest {
 
   @ParameterizedTest
   @EnumSource(Retention.class)
-  void whatTheRejoinedAcknowledgesDoesNotCountBeforeItsBarrier(Retention retention) {
+  void aRejoiningNodeDoesNotCountTowardAQuorumBeforeItsBarrier(Retention retention) {
     play(
         3,
         retention,
         (cluster, leader, wiped, third) -> {
           wipeWhatItHasAlone(cluster, leader, wiped, third);
           cluster.start(wiped, true);
-          // The leader and the wiped voter alone: one vote has promised what nobody knows.
+          // Only the leader and the wiped voter remain, and the wiped voter cannot count.
           var stuck = cluster.propose(leader, "new");
           cluster.simulation.run(Duration.ofSeconds(4));
           assertThat(stuck.isDone() && !stuck.isCompletedExceptionally()).isFalse();
@@ -171,7 +171,7 @@ class WipedVoterTest {
 
   @ParameterizedTest
   @EnumSource(Retention.class)
-  void ofFiveTheWipedRejoinsWhileTheOthersWork(Retention retention) {
+  void aWipedVoterRejoinsWhileAFiveNodeClusterStaysAvailable(Retention retention) {
     play(
         5,
         retention,
@@ -204,7 +204,7 @@ class WipedVoterTest {
 
   @ParameterizedTest
   @EnumSource(Retention.class)
-  void whoRejoinsMayAskBeforeItIsKnown(Retention retention) {
+  void aRejoiningNodeMaySendRequestsBeforeItsPeersRecognizeIt(Retention retention) {
     play(
         3,
         retention,
@@ -226,7 +226,7 @@ class WipedVoterTest {
 
   @ParameterizedTest
   @EnumSource(Retention.class)
-  void aPeerThatWasDownMeanwhileHearsWhoRejoined(Retention retention) {
+  void aPeerThatWasDownDuringARejoinAcceptsTheRejoinedNode(Retention retention) {
     play(
         5,
         retention,
@@ -240,7 +240,7 @@ class WipedVoterTest {
 
   @ParameterizedTest
   @EnumSource(Retention.class)
-  void whoRejoinedAndStartsAgainIsStillHeardByAPeerThatWasDown(Retention retention) {
+  void aPeerThatWasDownAcceptsANodeThatRejoinedAndRestarted(Retention retention) {
     play(
         5,
         retention,
@@ -253,7 +253,7 @@ class WipedVoterTest {
           ask(cluster, again, Duration.ofMillis(100));
           isAMember(cluster, wiped, again);
 
-          // Now all have heard, and it is a member as any other.
+          // All peers now know of the rejoin, so the node restarts like any other member.
           cluster.crash(wiped);
           cluster.start(wiped);
           cluster.put(wiped, "again");
@@ -272,7 +272,7 @@ class WipedVoterTest {
     "member/known, false",
     "member/known, true"
   })
-  void aFirstStartThatLosesPowerIsNoLostDirectory(String unsynced, boolean asks) {
+  void aPowerFailureDuringTheFirstStartIsNotMistakenForAWipe(String unsynced, boolean asks) {
     long second = Duration.ofSeconds(1).toNanos();
     SeedRunner.run(
         1,
@@ -304,7 +304,7 @@ class WipedVoterTest {
   /** As a group that an earlier release began while all nodes had the option to rejoin. */
   @ParameterizedTest
   @EnumSource(Retention.class)
-  void whereTooManyRejoinIsSaidWhatToDo(Retention retention) {
+  void reportsHowToRecoverWhenTooManyVotersRejoin(Retention retention) {
     SimulatedCluster cluster = new SimulatedCluster(1, 3);
     cluster.config = cluster.config.withRetention(retention);
     for (NodeId id : cluster.ids) {

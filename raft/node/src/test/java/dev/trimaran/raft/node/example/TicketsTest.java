@@ -135,7 +135,7 @@ class TicketsTest {
   }
 
   @Test
-  void aNodeOnRealFilesGoesOnWhereItWas(@TempDir Path directory) throws IOException {
+  void aNodeRecoversItsStateFromRealFiles(@TempDir Path directory) throws IOException {
     NodeId self = VOTERS.getFirst();
     var listen = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     var where = new RealWorldConfig(self, 7, directory, listen, Map.of());

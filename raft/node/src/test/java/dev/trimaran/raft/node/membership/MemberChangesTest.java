@@ -55,7 +55,7 @@ class MemberChangesTest {
   }
 
   @Test
-  void aMemberThatNeverStartsCostsNoQuorumAndCanBeRemoved() {
+  void aMemberThatNeverStartsDoesNotAffectTheQuorumAndCanBeRemoved() {
     var cluster = started(1);
     ClusterMember added = cluster.get(cluster.on(1).add(NewMember.of("typo", "nowhere:2380")));
     cluster.runUntil(() -> cluster.follows(cluster.on(1).list()));
@@ -118,7 +118,7 @@ class MemberChangesTest {
 
   @Test
   @Tag("slow")
-  void aGateHoldsALeavingMember() {
+  void aGateDelaysTheRemovalOfALeavingMember() {
     var cluster = started(2);
     AtomicBoolean moving = new AtomicBoolean(true);
     cluster.on(1).addGate(member -> moving.get() ? "its cache data to move" : null);
@@ -200,7 +200,7 @@ class MemberChangesTest {
 
   @Test
   @Tag("slow")
-  void deadMembersOfTheOldReleaseCanBeRemovedTogether() {
+  void failedMembersOfTheOldReleaseCanBeRemovedTogether() {
     var cluster = new SimulatedMembers(new Simulation(1), 5);
     cluster.founders.voters().forEach(cluster::startOldRelease);
     cluster.simulation.run(Duration.ofSeconds(3));

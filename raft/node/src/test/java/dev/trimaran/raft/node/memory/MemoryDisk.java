@@ -12,10 +12,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
 
-/** A disk whose files tests cut and change; every operation completes at once. */
+/** A disk whose files tests can truncate and modify. Every operation completes immediately. */
 public final class MemoryDisk implements Disk {
 
-  /** What a name leads to; an open file goes on with its own when the name leads to another. */
+  /** A file's content, like an inode: an open file keeps it even if its path is replaced. */
   private static final class Content {
     byte[] bytes;
 
@@ -62,7 +62,7 @@ public final class MemoryDisk implements Disk {
     return List.copyOf(files.keySet());
   }
 
-  /** What was done, in order. */
+  /** The operations performed, in order. */
   public List<String> operations() {
     return operations;
   }
@@ -165,7 +165,7 @@ public final class MemoryDisk implements Disk {
     private final String path;
     private final Content content;
 
-    /** As on a real disk, what has failed takes no more. */
+    /** As on a real disk, further operations are rejected after a failure. */
     private boolean broken;
 
     Open(String path, Content content) {

@@ -48,12 +48,12 @@ class BugHuntTest {
     }
   }
 
-  /** What was caught, and by what. */
+  /** A detected bug and the check that detected it. */
   private record Catch(long seed, long virtualNanos, String detector, String what) {}
 
   @ParameterizedTest
   @EnumSource(value = PlantedBug.class, to = "ACKNOWLEDGE_BEFORE_FSYNC")
-  void isFound(PlantedBug bug) {
+  void theSimulationFindsEachPlantedBug(PlantedBug bug) {
     List<Catch> catches = new ArrayList<>();
     List<Integer> tries = new ArrayList<>();
     for (int start = 0; start < STARTS; start++) {

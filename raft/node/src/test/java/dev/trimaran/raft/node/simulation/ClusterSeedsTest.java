@@ -79,7 +79,7 @@ class ClusterSeedsTest {
     return Options.draw(simulation.randomness(), nodes, Duration.ofSeconds(10));
   }
 
-  @SuppressWarnings("SystemOut") // what the build log should tell
+  @SuppressWarnings("SystemOut") // a summary for the build log
   private static void report(String text) {
     System.out.println(text);
   }

@@ -39,8 +39,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Two groups on three nodes, one compacting its log and one keeping it, under crashes, cuts and bad
- * links: all invariants hold in each group, and both make progress afterwards.
+ * Runs two groups on three nodes under crashes, network partitions and unreliable links. Only one
+ * group compacts its log. All invariants must hold in each group, and both groups must make
+ * progress afterward.
  */
 @Tag("seeded")
 @Tag("soak")
@@ -60,7 +61,7 @@ class GroupsSeedsTest {
     SeedRunner.run(Seeds.first(), Seeds.count(SEEDS), simulation -> new Run(simulation).play());
   }
 
-  /** One group: who watches it, and its present nodes and machines. */
+  /** One group, with its invariant checker and its current nodes and state machines. */
   private static final class Group {
     private final InvariantChecker invariantChecker = new InvariantChecker();
     private final Map<NodeId, Store> stores = new TreeMap<>();

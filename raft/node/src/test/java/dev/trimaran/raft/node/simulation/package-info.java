@@ -1,6 +1,7 @@
 /**
- * The real node in imagined clusters: clients record histories while a nemesis breaks what it may,
- * invariants are checked after every step, then the rest of the world heals and progress is due.
+ * Runs the real node in simulated clusters. Clients record histories while a nemesis injects
+ * faults, and invariants are checked after every step. After the faults heal, the cluster must make
+ * progress.
  */
 @NullMarked
 package dev.trimaran.raft.node.simulation;

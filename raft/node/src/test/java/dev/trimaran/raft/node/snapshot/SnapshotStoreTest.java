@@ -118,7 +118,7 @@ class SnapshotStoreTest {
   }
 
   @Test
-  void comesBackWhole() throws IOException {
+  void readsBackAStoredSnapshot() throws IOException {
     Fixture fixture = new Fixture(new MemoryDisk());
     fixture.take(10);
     assertThat(fixture.told).containsExactly("taken 10");
@@ -165,7 +165,7 @@ class SnapshotStoreTest {
   }
 
   @Test
-  void withoutRoomItIsGivenUpWhole() throws IOException {
+  void discardsAPartialSnapshotWhenTheDiskIsFull() throws IOException {
     Fixture fixture = new Fixture(new MemoryDisk());
     fixture.take(10);
     fixture.disk.full(true);
@@ -179,7 +179,7 @@ class SnapshotStoreTest {
   }
 
   @Test
-  void aDiskThatFailsIsNoFullOne() throws IOException {
+  void aWriteErrorIsNotMistakenForAFullDisk() throws IOException {
     Fixture taking = new Fixture(new MemoryDisk());
     taking.disk.writesFail();
     taking.take(10);
@@ -192,7 +192,7 @@ class SnapshotStoreTest {
   }
 
   @Test
-  void everyFlippedBitIsFound() throws IOException {
+  void detectsEveryFlippedBit() throws IOException {
     Fixture fixture = new Fixture(new MemoryDisk());
     fixture.take(10);
     String path = fixture.disk.paths().getFirst();
@@ -211,7 +211,7 @@ class SnapshotStoreTest {
   }
 
   @Test
-  void travelsInChunksAndIsVerifiedBeforeItReplacesAnything() throws IOException {
+  void transfersASnapshotInChunksAndVerifiesItBeforeInstallation() throws IOException {
     Fixture leader = new Fixture(new MemoryDisk());
     leader.take(30);
     Fixture follower = new Fixture(new MemoryDisk());
@@ -239,7 +239,7 @@ class SnapshotStoreTest {
 
   /** There was room when it was looked for, and others took it. */
   @Test
-  void aChunkThatFindsNoRoomIsWrittenLater() throws IOException {
+  void writesAChunkOnceDiskSpaceIsAvailable() throws IOException {
     Fixture leader = new Fixture(new MemoryDisk());
     leader.take(30);
     SnapshotStore.Chunk whole = Objects.requireNonNull(leader.store.read(30, 0, 1 << 20));
@@ -283,7 +283,7 @@ class SnapshotStoreTest {
   }
 
   @Test
-  void keepsTheOneBeforeTheLatest() throws IOException {
+  void retainsThePreviousSnapshot() throws IOException {
     Fixture fixture = new Fixture(new MemoryDisk());
     fixture.take(10);
     fixture.take(20);

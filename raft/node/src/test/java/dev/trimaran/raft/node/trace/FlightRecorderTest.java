@@ -20,7 +20,7 @@ class FlightRecorderTest {
   }
 
   @Test
-  void aReaderGoesOnWhereItWas() throws IOException {
+  void aReaderResumesFromItsLastPosition() throws IOException {
     recorder.accept("één");
     long next = recorder.from(0).next();
     assertThat(from(next)).isEmpty();
@@ -30,7 +30,7 @@ class FlightRecorderTest {
   }
 
   @Test
-  void itForgetsTheOldestLinesAndTearsNone() throws IOException {
+  void evictsTheOldestLinesWithoutSplittingAny() throws IOException {
     List<String> all = IntStream.range(0, 100_000).mapToObj(i -> "line " + i).toList();
     all.forEach(recorder);
     recorder.accept("x".repeat(64 << 10));

@@ -127,7 +127,7 @@ class TraceTest {
   }
 
   @Test
-  void aLeaderShowsItsFollowers() {
+  void aLeadersTraceIncludesFollowerProgress() {
     Trace trace = trace(Trace.EVERYTHING);
     while (trace.view().role() == Role.FOLLOWER) {
       step(trace, new Input.Tick());
@@ -148,7 +148,7 @@ class TraceTest {
   }
 
   @Test
-  void theTermsOfTheLogFollowItsCuts() {
+  void tracedTermsReflectLogTruncations() {
     Trace trace = trace(Trace.EVERYTHING);
     step(trace, append(1, 0, 0, 3));
     step(trace, append(2, 3, 1, 2));
@@ -159,7 +159,7 @@ class TraceTest {
   }
 
   @Test
-  void routineIsLimitedAndAnElectionIsNot() {
+  void rateLimitsReplicationEventsButNotElectionEvents() {
     Trace trace = trace(1);
     for (int i = 0; i < 1_000; i++) {
       step(trace, append(1, i, Math.min(i, 1), 1));

@@ -22,7 +22,7 @@ class KeptLogTest {
 
   private static final int SEEDS = 40;
 
-  /** What was written, as the log should have it. */
+  /** The entries that the log is expected to contain. */
   private final TreeMap<Long, Entry> model = new TreeMap<>();
 
   private static KeptLogReader reader(LogFixture log) {
@@ -82,7 +82,7 @@ class KeptLogTest {
   @Test
   @Tag("seeded")
   @Tag("slow")
-  void everyEntryIsFoundAlsoAfterCutsAndRestarts() {
+  void readsEveryEntryAfterTruncationsAndRestarts() {
     Seeds.forEach(
         SEEDS,
         seed -> {
@@ -160,7 +160,7 @@ class KeptLogTest {
   }
 
   @Test
-  void aRestartReadsTheEndOfTheLogAndOfTheRestNoMoreThanHeadersAndSeals() throws IOException {
+  void aRestartReadsOnlyTheLogTailAndSegmentHeadersAndSeals() throws IOException {
     MemoryDisk disk = long20().disk;
     long before = disk.bytesRead();
     RecoveredLog recovered = LogFixture.keeping(disk, 1190).recovered;
@@ -176,7 +176,7 @@ class KeptLogTest {
   }
 
   @Test
-  void aMissingIndexFileIsMadeAgain() throws IOException {
+  void rebuildsAMissingIndexFile() throws IOException {
     LogFixture log = long20();
     byte[] had = log.disk.bytes(Layout.indexPath(3));
     log.disk.bytes(Layout.indexPath(3), new byte[0]);
@@ -192,7 +192,7 @@ class KeptLogTest {
     int at = 30_000;
     segment[at] ^= 1;
     log.disk.bytes(Layout.path(2), segment);
-    LogFixture again = LogFixture.keeping(log.disk, 1190); // what is old is not read at start
+    LogFixture again = LogFixture.keeping(log.disk, 1190); // old entries are not read at startup
     KeptLogReader reader = reader(again);
     int damaged = 0;
     for (long index = 1; index <= 1200; index++) {
@@ -208,7 +208,7 @@ class KeptLogTest {
   }
 
   @Test
-  void anUnreadableSealOfAnOldSegmentIsDamage() throws IOException {
+  void reportsAnUnreadableSealOfAnOldSegmentAsCorruption() throws IOException {
     MemoryDisk disk = long20().disk;
     byte[] segment = disk.bytes(Layout.path(2));
     int end = LogFixture.end(disk, 2);
@@ -220,7 +220,7 @@ class KeptLogTest {
   }
 
   @Test
-  void aMissingSegmentIsDamage() throws IOException {
+  void reportsAMissingSegmentAsCorruption() throws IOException {
     LogFixture log = long20();
     log.disk.delete(Layout.path(4), dev.trimaran.base.port.Disk.IoQueue.BULK, failure -> {});
     assertThatThrownBy(() -> LogFixture.keeping(log.disk, 1190))
@@ -229,7 +229,7 @@ class KeptLogTest {
   }
 
   @Test
-  void noDirectoryChangesItsRetention() throws IOException {
+  void rejectsADirectoryCreatedWithAnotherRetentionMode() throws IOException {
     MemoryDisk kept = long20().disk;
     assertThatThrownBy(() -> Recovery.read(kept, LogFixture.IDENTITY))
         .isInstanceOf(WrongDirectoryException.class)

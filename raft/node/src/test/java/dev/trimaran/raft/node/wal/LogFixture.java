@@ -19,7 +19,7 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A log over a disk in memory, with a loop that runs when told. */
+/** A log on an in-memory disk, with a loop that the test runs explicitly. */
 final class LogFixture implements Wal.Listener {
 
   static final StorageIdentity IDENTITY = new StorageIdentity(7, 1, new NodeId(1));
@@ -87,7 +87,7 @@ final class LogFixture implements Wal.Listener {
     }
   }
 
-  /** Runs what waits for the loop. */
+  /** Runs the loop's pending tasks. */
   void turn() {
     while (!tasks.isEmpty()) {
       tasks.remove().run();

@@ -25,7 +25,7 @@ class SegmentRewriterTest {
 
   private static final HardState STATE = new HardState(3, new NodeId(2));
 
-  /** What the log should hold; of what is being rewritten also what it may hold. */
+  /** The expected log, including the alternatives allowed for entries that are being rewritten. */
   private final TreeMap<Long, Entry> model = new TreeMap<>();
 
   private @Nullable IOException fault;
@@ -130,7 +130,7 @@ class SegmentRewriterTest {
   }
 
   @Test
-  void readersSeeTheNewDataAndSoDoesARestart() throws IOException {
+  void rewrittenDataIsVisibleBeforeAndAfterARestart() throws IOException {
     Fixture fixture = long600();
     fixture.requireSame();
     for (long number : List.of(1L, 3L, 4L, 8L)) {
@@ -180,7 +180,7 @@ class SegmentRewriterTest {
   }
 
   @Test
-  void whatWasCutIsNotInTheNewFileAndTheRewriterNeverSeesIt() throws IOException {
+  void aRewriteOmitsTruncatedEntries() throws IOException {
     Fixture fixture = open(new MemoryDisk(), 1);
     fixture.log.batch(STATE, LogFixture.entry(1, 1, 10));
     model.put(1L, LogFixture.entry(1, 1, 10));
@@ -231,7 +231,7 @@ class SegmentRewriterTest {
   }
 
   @Test
-  void aRewriterThatGivesAnotherEntryIsRefusedAndNothingIsLeft() throws IOException {
+  void rejectsARewriteThatChangesAnEntrysIdentityAndCleansUp() throws IOException {
     Fixture fixture = long600();
     List<UnaryOperator<Entry>> wrong =
         List.of(
@@ -249,7 +249,7 @@ class SegmentRewriterTest {
   }
 
   @Test
-  void oneAtATime() throws IOException {
+  void rejectsConcurrentRewrites() throws IOException {
     Fixture fixture = long600();
     fixture.rewriter.rewrite(
         2,
@@ -262,7 +262,7 @@ class SegmentRewriterTest {
   }
 
   @Test
-  void aFlippedBitInARewrittenSegmentIsDamage() throws IOException {
+  void detectsAFlippedBitInARewrittenSegment() throws IOException {
     Fixture fixture = long600();
     fixture.rewrite(2, entry -> with(entry, new byte[4]));
     MemoryDisk disk = fixture.log.disk;
@@ -278,7 +278,7 @@ class SegmentRewriterTest {
   }
 
   @Test
-  void aRewrittenSegmentMustContinueItsNeighboursAndBeWhole() throws IOException {
+  void aRewrittenSegmentMustBeCompleteAndContiguousWithItsNeighbors() throws IOException {
     Fixture fixture = long600();
     MemoryDisk disk = fixture.log.disk;
     byte[] old = disk.bytes(Layout.path(3)).clone();
@@ -311,7 +311,7 @@ class SegmentRewriterTest {
   }
 
   @Test
-  void aFullDiskLeavesTheSegmentAndNothingElse() throws IOException {
+  void aFullDiskPreservesTheSegmentAndLeavesNoTemporaryFile() throws IOException {
     Fixture fixture = long600();
     MemoryDisk disk = fixture.log.disk;
     List<String> before = disk.paths();
@@ -338,7 +338,7 @@ class SegmentRewriterTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void aFailedWriteOrSyncIsAFault(boolean write) throws IOException {
+  void reportsAFailedWriteOrFsync(boolean write) throws IOException {
     Fixture fixture = long600();
     if (write) {
       fixture.log.disk.writesFail();
@@ -353,7 +353,7 @@ class SegmentRewriterTest {
   }
 
   @Test
-  void whatAReaderSeesBeforeEachStepIsOldOrNew() throws IOException {
+  void readersSeeTheOldDataUntilARewriteCompletes() throws IOException {
     Fixture fixture = long600();
     MemoryDisk disk = fixture.log.disk;
     List<String> old = hashes(model.values());
@@ -373,7 +373,7 @@ class SegmentRewriterTest {
   }
 
   @Test
-  void leftoversAreRemovedAtStart() throws IOException {
+  void removesTemporaryFilesAtStartup() throws IOException {
     Fixture fixture = long600();
     MemoryDisk disk = fixture.log.disk;
     int before = disk.operations().size();

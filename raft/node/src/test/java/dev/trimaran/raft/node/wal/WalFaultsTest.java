@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class WalFaultsTest {
 
   @Test
-  void aFailedSyncIsFinal() throws IOException {
+  void aFailedFsyncIsFatal() throws IOException {
     LogFixture log = LogFixture.open(new MemoryDisk());
     log.batch(null, entry(1, 1, 10));
     log.disk.syncsFail();
@@ -32,7 +32,7 @@ class WalFaultsTest {
   }
 
   @Test
-  void aSegmentThatCannotBeFilledIsAFault() throws IOException {
+  void reportsAFailureToPreallocateASegment() throws IOException {
     MemoryDisk disk = new MemoryDisk();
     disk.writesFail();
     LogFixture log = LogFixture.open(disk);
@@ -43,7 +43,7 @@ class WalFaultsTest {
 
   /** The power may fail before anything of the next segment is durable. */
   @Test
-  void termAndVoteOutliveTheSegmentThatHasThem() throws IOException {
+  void termAndVoteSurviveTheDeletionOfTheirSegment() throws IOException {
     HardState state = new HardState(3, new NodeId(2));
     MemoryDisk disk = new MemoryDisk();
     LogFixture log = LogFixture.open(disk);
@@ -57,7 +57,9 @@ class WalFaultsTest {
         try {
           MemoryDisk copy = disk.copy();
           found.add(Recovery.read(copy, LogFixture.IDENTITY).hardState());
-          LogFixture.open(copy).wal.compact(next.get()); // by the next life, which dies at once too
+          LogFixture.open(copy)
+              .wal
+              .compact(next.get()); // by the next incarnation, which also crashes
           found.add(Recovery.read(copy, LogFixture.IDENTITY).hardState());
         } catch (IOException e) {
           throw new UncheckedIOException(e);

@@ -38,7 +38,7 @@ class WalTest {
   }
 
   @Test
-  void anEmptyDiskHoldsNothing() throws IOException {
+  void recoversAnEmptyLogFromAnEmptyDisk() throws IOException {
     RecoveredLog recovered = LogFixture.open(new MemoryDisk()).recovered;
     assertThat(recovered.entries()).isEmpty();
     assertThat(recovered.hardState()).isEqualTo(HardState.INITIAL);
@@ -54,7 +54,7 @@ class WalTest {
   }
 
   @Test
-  void allThatComesDuringAWriteIsOneBatch() throws IOException {
+  void batchesAppendsThatArriveDuringAWrite() throws IOException {
     LogFixture log = LogFixture.open(new MemoryDisk());
     log.wal.append(1, null, List.of(entry(1, 1, 10)));
     log.wal.flush();
@@ -71,7 +71,7 @@ class WalTest {
   }
 
   @Test
-  void aConflictingSuffixIsOverwrittenByWhatFollowsIt() throws IOException {
+  void laterEntriesOverwriteAConflictingSuffix() throws IOException {
     LogFixture log = LogFixture.open(new MemoryDisk());
     log.batch(null, entry(1, 1, 10), entry(2, 1, 10), entry(3, 1, 10));
     log.batch(null, entry(2, 2, 10));
@@ -82,10 +82,10 @@ class WalTest {
 
   @Test
   @Tag("slow")
-  void aTornTailIsCutAtEveryByte() throws IOException {
+  void truncatesATailTornAtAnyByte() throws IOException {
     MemoryDisk whole = threeBatches();
     int end = LogFixture.end(whole, 1);
-    // Where the last batch begins: what two batches take.
+    // The last batch begins at the combined size of the first two batches.
     LogFixture two = LogFixture.open(new MemoryDisk());
     two.batch(STATE, entry(1, 1, 100), entry(2, 1, 33));
     two.batch(null, entry(3, 2, 700));
@@ -101,7 +101,7 @@ class WalTest {
   }
 
   @Test
-  void sectorsOfATornBatchSurviveInAnyPattern() throws IOException {
+  void recoversFromATornBatchWhicheverSectorsSurvive() throws IOException {
     LogFixture log = LogFixture.open(new MemoryDisk());
     log.batch(null, entry(1, 1, 100));
     MemoryDisk before = log.disk.copy();
@@ -140,7 +140,7 @@ class WalTest {
   }
 
   @Test
-  void aBatchThatVanishedBeforeASoundOneIsDamage() throws IOException {
+  void reportsAMissingBatchBeforeAValidBatchAsCorruption() throws IOException {
     LogFixture log = LogFixture.open(new MemoryDisk());
     log.batch(null, entry(1, 1, 100));
     int second = (LogFixture.end(log.disk, 1) + 7) / 8 * 8;
@@ -156,7 +156,7 @@ class WalTest {
 
   @Test
   @Tag("slow")
-  void aFlippedBitIsDamageUnlessNothingVouchesForItsBatch() throws IOException {
+  void reportsAFlippedBitAsCorruptionUnlessItCouldBeATornWrite() throws IOException {
     MemoryDisk whole = threeBatches();
     List<Entry> all = LogFixture.read(whole);
     int end = LogFixture.end(whole, 1);
@@ -198,7 +198,7 @@ class WalTest {
   }
 
   @Test
-  void aBadBatchBeforeALaterSegmentIsDamage() throws IOException {
+  void reportsAnInvalidBatchBeforeALaterSegmentAsCorruption() throws IOException {
     LogFixture log = LogFixture.open(new MemoryDisk());
     fillSegments(log, 3);
     byte[] first = log.disk.bytes(Layout.path(1));
@@ -209,7 +209,7 @@ class WalTest {
   }
 
   @Test
-  void aMissingSegmentIsDamage() throws IOException {
+  void reportsAMissingSegmentAsCorruption() throws IOException {
     LogFixture log = LogFixture.open(new MemoryDisk());
     fillSegments(log, 3);
     log.disk.delete(Layout.path(2), MemoryDisk.IoQueue.LOG, failure -> {});
@@ -235,7 +235,7 @@ class WalTest {
   }
 
   @Test
-  void aSmallFirstSegmentIsFollowedByOthersWhateverItHolds() throws IOException {
+  void largeEntriesRollASmallFirstSegmentOverToAFullSizeSegment() throws IOException {
     WalConfig config = new WalConfig(8 << 20, 1 << 20, 1, 0);
     for (int bytes : new int[] {3 << 20, config.maxEntryBytes()}) {
       MemoryDisk disk = new MemoryDisk();
@@ -251,7 +251,7 @@ class WalTest {
   }
 
   @Test
-  void rollsDropsAndUsesSegmentsAgain() throws IOException {
+  void rollsOverDropsAndReusesSegments() throws IOException {
     LogFixture log = LogFixture.open(new MemoryDisk());
     long last = fillSegments(log, 4);
     assertThat(indexes(LogFixture.read(log.disk))).hasSize((int) last).contains(1L, last);
@@ -270,7 +270,7 @@ class WalTest {
   }
 
   @Test
-  void startsAnewAfterASnapshot() throws IOException {
+  void resetsTheLogAfterASnapshot() throws IOException {
     LogFixture log = LogFixture.open(new MemoryDisk());
     long last = fillSegments(log, 3);
     Configuration configuration = Configuration.of(Set.of(new NodeId(1)));
@@ -284,7 +284,7 @@ class WalTest {
   }
 
   @Test
-  void aHoleInTheEntriesIsDamage() throws IOException {
+  void reportsAGapInTheEntriesAsCorruption() throws IOException {
     LogFixture log = LogFixture.open(new MemoryDisk());
     log.batch(null, entry(1, 1, 10));
     log.batch(null, entry(5, 1, 10));
@@ -308,7 +308,7 @@ class WalTest {
   }
 
   @Test
-  void aFullDiskIsSaidAndTheCurrentSegmentGoesOn() throws IOException {
+  void reportsLowDiskSpaceAndKeepsWritingToTheCurrentSegment() throws IOException {
     MemoryDisk disk = new MemoryDisk();
     LogFixture log = new LogFixture(disk, new WalConfig(64 << 10, 16 << 10, 1, 1 << 20));
     log.batch(null, entry(1, 1, 10));
@@ -324,7 +324,7 @@ class WalTest {
   }
 
   @Test
-  void waitsForRoomWhenTheSegmentIsFullAndTheDiskToo() throws IOException {
+  void waitsForSpaceWhenBothTheSegmentAndTheDiskAreFull() throws IOException {
     MemoryDisk disk = new MemoryDisk();
     LogFixture log = LogFixture.open(disk);
     disk.usable(0);
@@ -342,7 +342,7 @@ class WalTest {
   }
 
   @Test
-  void aSegmentThatAnEarlierLifeHasPreparedNeedsNoRoom() throws IOException {
+  void aSegmentPreallocatedBeforeARestartNeedsNoFreeSpace() throws IOException {
     MemoryDisk disk = new MemoryDisk();
     LogFixture.open(disk).batch(null, entry(1, 1, 10));
     disk.usable(0);

@@ -32,7 +32,7 @@ class BundleTest {
   }
 
   @Test
-  void givesBackTheFramesOfEachGroup() throws DecodeException {
+  void theFramesOfEachGroupRoundTrip() throws DecodeException {
     List<ByteBuffer> frames = Bundle.split(bundle(5));
     assertThat(frames).hasSize(5);
     for (int i = 0; i < 5; i++) {

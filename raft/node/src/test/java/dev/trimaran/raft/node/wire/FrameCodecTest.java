@@ -70,7 +70,7 @@ class FrameCodecTest {
   }
 
   @Test
-  void everyMessageComesBack() throws DecodeException {
+  void everyMessageRoundTrips() throws DecodeException {
     List<ByteBuffer> frames =
         codec.encode(everyMessage()).stream().map(FrameCodecTest::join).toList();
     assertThat(frames).hasSize(1);
@@ -80,7 +80,7 @@ class FrameCodecTest {
   }
 
   @Test
-  void manyMessagesBecomeFewFramesInOrder() throws DecodeException {
+  void batchesMessagesIntoFramesInOrder() throws DecodeException {
     List<Message> messages = new ArrayList<>();
     for (int i = 0; i < 70_000; i++) {
       messages.add(new Message.ReadIndexRequest(1, i));
@@ -95,7 +95,7 @@ class FrameCodecTest {
   }
 
   @Test
-  void entriesAreAskedForAndGiven() throws DecodeException {
+  void entryRequestsAndResponsesRoundTrip() throws DecodeException {
     Frame.EntriesWanted wanted = new Frame.EntriesWanted(9, 5, 7);
     assertThat(codec.decode(codec.encode(wanted))).isEqualTo(wanted);
     Entry entry = new Entry(6, 4, EntryKind.COMMAND, DATA);
@@ -106,7 +106,7 @@ class FrameCodecTest {
   }
 
   @Test
-  void questionsAndAnswersComeBack() throws DecodeException {
+  void peerRequestsAndResponsesRoundTrip() throws DecodeException {
     assertThat(codec.decode(codec.encode(new Frame.Ask(9, DATA))))
         .usingRecursiveComparison()
         .isEqualTo(new Frame.Ask(9, DATA));
@@ -117,7 +117,7 @@ class FrameCodecTest {
   }
 
   @Test
-  void aStartAndItsAnswersComeBack() throws DecodeException {
+  void startChecksAndTheirRepliesRoundTrip() throws DecodeException {
     Frame.StartCheck found = new Frame.StartCheck(-7, 3, 1L << 40);
     assertThat(codec.decode(codec.encode(found))).isEqualTo(found);
     for (boolean more : new boolean[] {false, true}) {
@@ -136,7 +136,7 @@ class FrameCodecTest {
   }
 
   @Test
-  void everyCutIsRefused() {
+  void rejectsAFrameTruncatedAtAnyByte() {
     ByteBuffer frame = join(codec.encode(everyMessage()).getFirst());
     for (int length = 0; length < frame.limit(); length++) {
       ByteBuffer cut = frame.duplicate().limit(length);

@@ -163,7 +163,7 @@ class ListChangesTest {
   }
 
   @Test
-  void cancellingTheReplacementOfAnOldMemberRestoresTheUpgradeCheck() {
+  void cancelingTheReplacementOfAnOldMemberRestoresTheUpgradeCheck() {
     MemberList replacing = ListChanges.add(reported(FOUNDING, N1, N2), N4, FOURTH, N3);
     MemberList cancelled = ListChanges.remove(replacing, Set.of(N4));
     assertRejected(Reason.UPGRADE_PENDING, () -> ListChanges.add(cancelled, N5, FOURTH, null));

@@ -140,7 +140,7 @@ public final class Clients {
     }
   }
 
-  /** What happened. */
+  /** The recorded history. */
   public HistoryRecorder recorder() {
     return recorder;
   }

@@ -179,7 +179,7 @@ public final class Cluster {
     }
   }
 
-  /** What all nodes look like. */
+  /** Describes the state of all nodes. */
   public String views() {
     StringBuilder words = new StringBuilder();
     for (Member member : members) {

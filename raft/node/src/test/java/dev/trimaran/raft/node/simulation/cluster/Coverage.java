@@ -11,7 +11,7 @@ import dev.trimaran.raft.node.simulation.model.Step;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** Counts what happened. */
+/** Counts the coverage points reached. */
 public final class Coverage implements Invariant {
 
   private final Map<CoveragePoint, Long> counts = new EnumMap<>(CoveragePoint.class);
@@ -26,7 +26,7 @@ public final class Coverage implements Invariant {
     return counts.getOrDefault(point, 0L);
   }
 
-  /** Adds what another run saw. */
+  /** Adds the counts of another run. */
   public synchronized void add(Coverage other) {
     other.counts.forEach((point, count) -> counts.merge(point, count, Long::sum));
   }

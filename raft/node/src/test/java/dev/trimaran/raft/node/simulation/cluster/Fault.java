@@ -1,19 +1,19 @@
 package dev.trimaran.raft.node.simulation.cluster;
 
-/** What a nemesis may do. */
+/** The faults that the nemesis can inject. */
 public enum Fault {
   /** Splits the nodes in two. */
   CUT,
-  /** Loses what goes from one node to another, or from one to all. */
+  /** Drops messages from one node to another node, or to all nodes. */
   CUT_ONE_WAY,
-  /** Cuts one node off. */
+  /** Isolates one node. */
   ISOLATE,
-  /** Cuts the leader off. */
+  /** Isolates the leader. */
   ISOLATE_LEADER,
   /** Stops a node for a while; it does not notice. */
   PAUSE,
   PAUSE_LEADER,
-  /** A node crashes and comes back. */
+  /** A node crashes and restarts. */
   KILL,
   KILL_LEADER,
   /** A majority or all crash at once. */

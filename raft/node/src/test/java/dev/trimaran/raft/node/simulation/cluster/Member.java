@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
-/** One node: its present life if it has one, and its supervisor, which starts it again. */
+/** One node: its current incarnation, if any, and the supervisor that restarts it. */
 public final class Member {
 
   private final Cluster cluster;
@@ -66,7 +66,7 @@ public final class Member {
     return node().view();
   }
 
-  /** What stopped the node though nothing was broken on purpose, or null. */
+  /** The failure that stopped the node without an injected fault, or null. */
   Invariant.@Nullable Broken unexpected() {
     return unexpected;
   }
@@ -148,7 +148,7 @@ public final class Member {
     simulation().crash(id);
   }
 
-  /** Ends its process; what that wrote is still there for the next. */
+  /** Kills the node's process. Its writes remain visible to the next incarnation. */
   public void kill() {
     forget();
     simulation().kill(id);
@@ -160,7 +160,7 @@ public final class Member {
     store = null;
   }
 
-  /** Starts it again later, unless somebody else does. */
+  /** Restarts the node later, unless it has been restarted by then. */
   public void returnsAfter(Duration time) {
     int mine = life;
     simulation()

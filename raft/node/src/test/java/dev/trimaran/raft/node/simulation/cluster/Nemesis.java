@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Breaks things at random, and mends each a while later. */
+/** Injects random faults, and heals each fault after a delay. */
 public final class Nemesis {
 
   private final Cluster cluster;

@@ -8,7 +8,7 @@ import dev.trimaran.raft.node.simulation.model.InvariantChecker;
 import dev.trimaran.raft.node.simulation.store.Store;
 import java.io.IOException;
 
-/** Starts one node over what its disk holds. */
+/** Starts one node from the contents of its disk. */
 @FunctionalInterface
 public interface NodeFactory {
 

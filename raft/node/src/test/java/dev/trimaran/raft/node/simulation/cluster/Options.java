@@ -91,7 +91,7 @@ public record Options(
         Set.of());
   }
 
-  /** The same with so many nodes. */
+  /** Returns a copy with the given number of nodes. */
   public Options withNodes(int count) {
     return new Options(
         count,

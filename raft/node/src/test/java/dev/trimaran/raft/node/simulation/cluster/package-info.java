@@ -1,4 +1,4 @@
-/** A cluster of real nodes in an imagined world, its clients, and what breaks it. */
+/** A cluster of real nodes in a simulated environment, with clients and fault injection. */
 @NullMarked
 package dev.trimaran.raft.node.simulation.cluster;
 

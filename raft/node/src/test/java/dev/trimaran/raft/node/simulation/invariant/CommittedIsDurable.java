@@ -8,9 +8,7 @@ import dev.trimaran.raft.node.simulation.model.Step;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * An index is committed once, durable on a majority by then, and never cut from a log that has it.
- */
+/** An index is committed once, is durable on a majority by then, and is never truncated. */
 public final class CommittedIsDurable implements Invariant {
 
   private static final String NAME = "committed is durable";

@@ -7,7 +7,7 @@ import dev.trimaran.raft.core.model.Message;
 import dev.trimaran.raft.node.simulation.model.Invariant;
 import dev.trimaran.raft.node.simulation.model.Step;
 
-/** Votes, candidacies and acknowledgements leave only after what they stand on is durable. */
+/** Votes, vote requests and acknowledgments are sent only after their state is durable. */
 public final class DurableBeforeSent implements Invariant {
 
   private static final String NAME = "durable before sent";

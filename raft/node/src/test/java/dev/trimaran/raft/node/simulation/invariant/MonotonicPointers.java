@@ -4,7 +4,10 @@ import dev.trimaran.raft.core.model.View;
 import dev.trimaran.raft.node.simulation.model.Invariant;
 import dev.trimaran.raft.node.simulation.model.Step;
 
-/** Within one life, term, snapshot, applied and committed never go back, and keep their order. */
+/**
+ * Within one incarnation, the term and the snapshot, applied and commit indexes never decrease, and
+ * the indexes keep their order.
+ */
 public final class MonotonicPointers implements Invariant {
 
   @Override

@@ -10,8 +10,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A node, in all its lives, votes for at most one candidate in a term (section 5.2). After a loss
- * of data it may vote again, because its forgotten vote can no longer elect anyone.
+ * Across all its incarnations, a node votes for at most one candidate in a term (section 5.2).
+ * After a loss of data it may vote again, because its lost vote can no longer elect a leader.
  */
 public final class OneVoteATerm implements Invariant {
 

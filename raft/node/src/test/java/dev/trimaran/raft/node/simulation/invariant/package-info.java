@@ -1,4 +1,4 @@
-/** What must hold at every moment of every run, one class each. */
+/** The invariants that must hold throughout every run, one per class. */
 @NullMarked
 package dev.trimaran.raft.node.simulation.invariant;
 

@@ -38,7 +38,7 @@ class MemberScenariosTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void allOtherMachinesAreReplacedWhileOneMemberSleeps(long seed) {
+  void allOtherMachinesAreReplacedWhileOneMemberIsOffline(long seed) {
     var script = new Script(new Simulation(seed), 3);
     Member sleeper = script.machine(3).member();
     sleeper.crash();
@@ -59,7 +59,7 @@ class MemberScenariosTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void aMemberThatSleptThroughItsOwnReplacementStops(long seed) {
+  void aMemberThatWasReplacedWhileOfflineStops(long seed) {
     var script = new Script(new Simulation(seed), 3);
     Member sleeper = script.machine(3).member();
     sleeper.crash();

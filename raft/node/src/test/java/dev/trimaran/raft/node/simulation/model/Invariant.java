@@ -9,7 +9,7 @@ import dev.trimaran.raft.core.model.Restored;
  */
 public interface Invariant {
 
-  /** A node starts with what its storage found; {@code node} still tells what it had before. */
+  /** A node starts from its recovered state. {@code node} still describes its previous state. */
   default void starting(NodeRecord node, Restored restored) {}
 
   /** A step was taken; called before its effects. */

@@ -27,12 +27,12 @@ public final class InvariantChecker {
     invariants.add(invariant);
   }
 
-  /** What is known of a node. */
+  /** The recorded state of a node. */
   public NodeRecord node(NodeId id) {
     return nodes.computeIfAbsent(id, NodeRecord::new);
   }
 
-  /** What is known of all nodes. */
+  /** The recorded state of all nodes. */
   public List<NodeRecord> nodes() {
     return List.copyOf(nodes.values());
   }
@@ -62,7 +62,7 @@ public final class InvariantChecker {
     guarded(() -> invariants.forEach(one -> one.applied(application)));
   }
 
-  /** Lets a check run, and keeps what it threw: nodes must not swallow it. */
+  /** Runs a check and records its failure, so that a node cannot swallow the exception. */
   private void guarded(Runnable check) {
     try {
       check.run();
@@ -93,7 +93,10 @@ public final class InvariantChecker {
     private final Consensus consensus;
     private View last;
 
-    /** What was found, until the first step: before it a power failure may still take some. */
+    /**
+     * The recovered state, held until the first step. Until then, a power failure may lose part of
+     * it.
+     */
     private @Nullable Restored restored;
 
     Followed(NodeRecord node, Restored restored, Consensus consensus) {

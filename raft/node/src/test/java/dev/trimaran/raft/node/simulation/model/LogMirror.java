@@ -19,7 +19,7 @@ public final class LogMirror {
   private long[] hashes = new long[64];
   private int size;
 
-  /** What storage found at start. */
+  /** The log as recovered at startup. */
   public static LogMirror of(Restored restored) {
     LogMirror mirror = new LogMirror();
     SnapshotMeta snapshot = restored.snapshot();
@@ -66,7 +66,7 @@ public final class LogMirror {
     return index <= base || termAt(index) == term;
   }
 
-  /** Appends, cutting first what is in the way. */
+  /** Appends entries, after truncating any that they overwrite. */
   public void append(Entry entry) {
     size = (int) Math.min(size, Math.max(0, entry.index() - base - 1));
     if (size == terms.length) {
@@ -84,7 +84,7 @@ public final class LogMirror {
     size = 0;
   }
 
-  /** A hash of what an entry carries. */
+  /** A hash of an entry's content. */
   public static long hash(Entry entry) {
     return SeededRandomness.mix(Arrays.hashCode(entry.data()) * 31L + entry.kind().ordinal());
   }

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/** What one node has, and what its disk has told it is durable; outlives the node's crashes. */
+/** One node's state, and the part that its disk has reported as durable. Survives crashes. */
 public final class NodeRecord {
 
   private final NodeId id;
@@ -31,7 +31,7 @@ public final class NodeRecord {
     return id;
   }
 
-  /** Its lives so far. */
+  /** The node's incarnations so far. */
   public int life() {
     return life;
   }
@@ -90,7 +90,7 @@ public final class NodeRecord {
     durableState = restored.hardState();
   }
 
-  /** Takes in what the input tells of the disk; called before the step. */
+  /** Records the disk completions in the input. Called before the step. */
   void told(Input input) {
     if (input instanceof Input.Persisted(long sequence)) {
 
@@ -107,7 +107,9 @@ public final class NodeRecord {
     }
   }
 
-  /** Takes in what the step wants written; called after invariants saw the step. */
+  /**
+   * Records the writes that the step requests. Called after the invariants have checked the step.
+   */
   void wants(Effect effect) {
     if (effect instanceof Effect.Persist write) {
       pending.addLast(write);

@@ -1,4 +1,4 @@
-/** What can be seen of a simulated cluster. */
+/** The observable state of a simulated cluster. */
 @NullMarked
 package dev.trimaran.raft.node.simulation.model;
 

@@ -12,9 +12,8 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /**
- * Row 11 for a log that is kept: a follower that is far behind gets the whole log from the disks of
- * its leaders, goes on where it was when the leader changes half-way, and no election is caused by
- * that.
+ * With an uncompacted log, a follower that is far behind receives the whole log from the leader's
+ * disk. The transfer resumes after a leader change, and causes no election.
  */
 class BehindKeptLogTest {
 

@@ -9,8 +9,8 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /**
- * Row 11: a follower that is behind the purged log, or whose snapshot is older than the log, is
- * stuck for ever. It must catch up, also when the sender changes half-way.
+ * A follower that is behind the purged log, or whose snapshot is older than the log, must catch up,
+ * even if the leader changes during the transfer.
  */
 class BehindPurgedLogTest {
 

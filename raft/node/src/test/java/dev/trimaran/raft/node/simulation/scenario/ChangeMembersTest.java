@@ -38,7 +38,7 @@ class ChangeMembersTest {
   private final Simulation simulation = new Simulation(1);
 
   @Test
-  void theShortcutForALoneNodeEndsWithTheFirstLearnerAndReturnsAfterTheLast() {
+  void theSingleNodeShortcutAppliesOnlyWhileThereAreNoLearners() {
     Cluster cluster = start(RealNodes.FACTORY);
     RaftNode first = cluster.member(1).node();
     cluster.await("current node", SOON, first::isCurrent);

@@ -8,8 +8,8 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /**
- * Row 14: the commit index is taken over before the conflicting tail is cut, or replay goes past
- * what was committed: entries are applied that never were.
+ * Guards against applying uncommitted entries, which happens if a follower adopts the commit index
+ * before it truncates a conflicting tail, or if a replay passes the commit index.
  */
 class CommitBeforeCutTest {
 

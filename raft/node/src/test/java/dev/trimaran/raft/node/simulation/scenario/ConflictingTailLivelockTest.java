@@ -8,8 +8,8 @@ import dev.trimaran.raft.node.simulation.cluster.Options;
 import org.junit.jupiter.api.Test;
 
 /**
- * Row 10: a follower whose tail conflicts is never offered the index at which it does, and the
- * cluster makes no progress. It must be brought in line within seconds, however long the tail.
+ * Guards against a livelock in which the leader never sends a follower the first conflicting entry.
+ * The follower's tail must be replaced within seconds, however long it is.
  */
 class ConflictingTailLivelockTest {
 

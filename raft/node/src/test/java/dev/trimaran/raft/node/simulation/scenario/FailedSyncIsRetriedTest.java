@@ -10,8 +10,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * Row 23: a sync fails, is tried again and seems to succeed, though the pages are lost; or the node
- * falls silent and stays leader. It must stop, and the others go on.
+ * A node must stop after a failed fsync, so that its peers can continue. A retry could appear to
+ * succeed although the pages are lost, and an unresponsive node could remain leader.
  */
 class FailedSyncIsRetriedTest {
 

@@ -10,14 +10,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Row 7: an append that comes late, twice or out of order cuts entries that were committed after it
+ * A delayed, duplicated or reordered append must not truncate entries that were committed after it
  * was sent.
  */
 class LateAppendCutsCommittedTest {
 
   @Test
   @Tag("slow")
-  void lateAppendsCutNothing() {
+  void delayedAppendsDoNotTruncateCommittedEntries() {
     Options options =
         Options.calm(3)
             .with(new LinkSettings(100_000, 150_000_000, 0.02, 0.3, 1))

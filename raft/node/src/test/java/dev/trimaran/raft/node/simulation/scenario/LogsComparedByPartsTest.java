@@ -8,8 +8,8 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /**
- * Row 8: term and index of the last entry are compared one by one. A short log of a newer term is
- * more up-to-date than a long log of an older one, and must be able to win against it.
+ * The last entry's term and index must be compared as a pair. A short log of a newer term is more
+ * up-to-date than a long log of an older term, and must be able to win the election.
  */
 class LogsComparedByPartsTest {
 

@@ -10,14 +10,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Row 18: pre-votes deadlock (a node of a lower term, a leader that refuses its own), or reset the
- * timers of those who hear them.
+ * Pre-votes must not reset the election timers of their receivers, or deadlock (because a node has
+ * a lower term, or a leader rejects its own pre-vote).
  */
 class PreVoteDeadlockTest {
 
   @Test
   @Tag("slow")
-  void afterAllWereAloneALeaderIsFound() {
+  void electsALeaderAfterEveryNodeWasIsolated() {
     Scenario.play(
         Options.calm(3),
         story -> {
@@ -38,7 +38,7 @@ class PreVoteDeadlockTest {
   }
 
   @Test
-  void aNodeThatHearsNobodyDisturbsNobody() {
+  void aNodeThatReceivesNoMessagesDoesNotDisruptTheLeader() {
     Scenario.play(
         Options.calm(3),
         story -> {

@@ -10,8 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /**
- * Row 15: a read index is given without a quorum, before the first commit of the term, or an old
- * one is used again. A deposed leader that cannot know it must not answer.
+ * A read index requires a quorum and a commit in the current term, and must not be reused. A leader
+ * that is unaware of having been deposed must not serve reads.
  */
 class ReadWithoutQuorumTest {
 

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Row 13: a node misreads the files that a crash left behind. See also {@code WalFaultsTest}. */
+/** A node must recover from the files left by a crash. See also {@code WalFaultsTest}. */
 class RestartAfterDiskFaultTest {
 
   /**

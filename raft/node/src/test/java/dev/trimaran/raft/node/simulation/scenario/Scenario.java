@@ -96,7 +96,7 @@ final class Scenario {
     }
   }
 
-  /** Hands writes to a node without waiting; nobody is told how they end. */
+  /** Proposes writes to a node, and ignores their outcomes. */
   List<CompletableFuture<Answer>> propose(Member member, int times) {
     List<CompletableFuture<Answer>> replies = new ArrayList<>();
     for (int i = 0; i < times; i++) {

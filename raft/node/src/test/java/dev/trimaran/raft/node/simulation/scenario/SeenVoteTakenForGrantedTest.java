@@ -8,8 +8,8 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /**
- * Row 5: a vote that was merely seen counts as granted, and a node with a stale log leads. The node
- * that missed writes must not win, whoever asks first.
+ * Guards against counting a vote that was not granted. A node that missed writes must not win an
+ * election, whichever node campaigns first.
  */
 class SeenVoteTakenForGrantedTest {
 

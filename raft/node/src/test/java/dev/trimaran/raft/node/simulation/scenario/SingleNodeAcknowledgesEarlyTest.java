@@ -8,13 +8,13 @@ import dev.trimaran.simulation.DiskSettings;
 import org.junit.jupiter.api.Test;
 
 /**
- * Row 20: a cluster of one acknowledges before it has forced the log to disk, and a power failure
- * takes what was acknowledged.
+ * A single node must fsync its log before it acknowledges a write. Otherwise a power failure loses
+ * acknowledged writes.
  */
 class SingleNodeAcknowledgesEarlyTest {
 
   @Test
-  void whatASingleNodeAcknowledgedSurvivesAPowerFailure() {
+  void aSingleNodesAcknowledgedWritesSurviveAPowerFailure() {
     Scenario.play(
         Options.calm(1).with(DiskSettings.HEALTHY.withSurvival(0).slower(50)),
         story -> {

@@ -8,8 +8,8 @@ import dev.trimaran.raft.node.simulation.cluster.Options;
 import org.junit.jupiter.api.Test;
 
 /**
- * Row 4: a snapshot is installed over an uncommitted tail, and what the tail said (membership above
- * all) stays in force. The tail and its configuration must be gone.
+ * Installing a snapshot over an uncommitted tail must discard the tail, including any membership
+ * configuration in it.
  */
 class SnapshotKeepsStaleTailTest {
 

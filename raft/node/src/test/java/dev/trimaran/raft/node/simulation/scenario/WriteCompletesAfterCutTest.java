@@ -7,13 +7,13 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /**
- * Row 9: the disk reports a write done whose entries were cut in the meantime, and the node
- * acknowledges other entries at the same indexes (ABA).
+ * If a disk write completes after its entries were truncated, the node must not acknowledge the new
+ * entries at the same indexes (the ABA problem).
  */
 class WriteCompletesAfterCutTest {
 
   @Test
-  void aLateCompletionAcknowledgesNothingElse() {
+  void aWriteCompletingAfterTruncationDoesNotAcknowledgeNewEntries() {
     Scenario.play(
         Options.calm(3),
         story -> {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Store implements StateMachine {
 
-  /** Told of everything the machine does. */
+  /** Notified of every action of the state machine. */
   @FunctionalInterface
   public interface Listener {
 
@@ -32,7 +32,7 @@ public final class Store implements StateMachine {
     void applied(long index, long command, long digest, Answer answer);
   }
 
-  /** What the client is told. */
+  /** The result returned to the client. */
   public record StoreResult(Answer answer) implements Result {
 
     @Override

@@ -1,4 +1,4 @@
-/** A small key-value machine that says what it does. */
+/** A small key-value state machine that reports its actions to an observer. */
 @NullMarked
 package dev.trimaran.raft.node.simulation.store;
 
