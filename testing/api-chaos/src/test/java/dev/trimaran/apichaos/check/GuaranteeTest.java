@@ -51,7 +51,7 @@ class GuaranteeTest {
   }
 
   @Test
-  void onlyTheFirstInTheQueueMayWrite() {
+  void onlyTheFirstClientInTheLockQueueMayWrite() {
     String key = Fixture.mapPrefix(Fixture.TOKENS) + "lock";
     store("lock/x", 1);
     store("lock/y", 1);

@@ -109,7 +109,7 @@ class CacheContractTest {
 
   @ParameterizedTest
   @EnumSource
-  void keepsSimilarNamesApart(Backend backend) {
+  void isolatesCachesWithSimilarNames(Backend backend) {
     try (Trimaran client = backend.builder().namespace(name + "[é]").build()) {
       var caches =
           Stream.of("*", "?", "a", "a/b", "\\a", "{a}", "%7Ba}")

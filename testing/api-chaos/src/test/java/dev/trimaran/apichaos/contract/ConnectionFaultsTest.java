@@ -41,7 +41,7 @@ class ConnectionFaultsTest {
 
   @ParameterizedTest
   @EnumSource
-  void readsAndWatchesLeaveASilentConnectionButAWriteIsNotRepeated(Backend backend)
+  void readsAndWatchesFailOverFromASilentConnectionButWritesAreNotRetried(Backend backend)
       throws IOException {
     int port = URI.create(backend.etcdEndpoint()).getPort();
     String key = Backend.unique();
@@ -78,7 +78,7 @@ class ConnectionFaultsTest {
   }
 
   @Test
-  void theEventLogLeavesASilentConnection() throws IOException {
+  void theEventLogFailsOverFromASilentConnection() throws IOException {
     int port = URI.create("//" + Backend.cluster().eventStoreEndpoints().getFirst()).getPort();
     Read read = Read.stream(Backend.unique());
     try (var proxy = new FaultProxy(Set.of(port), Set.of());

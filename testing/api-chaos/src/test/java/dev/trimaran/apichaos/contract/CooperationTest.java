@@ -57,7 +57,7 @@ class CooperationTest extends LockFixture {
   }
 
   @Test
-  void threadsThatChangeOneEntryTakeTurns() throws Exception {
+  void serializesThreadsThatUpdateTheSameEntry() throws Exception {
     var map = client().map(name, String.class, Integer.class);
     map.put("sum", 0);
     var calls = new AtomicInteger();

@@ -143,7 +143,7 @@ class LockFaultTest extends LockFixture {
   }
 
   @Test
-  void reportsTheLossWithoutHearingFromTheCluster() {
+  void reportsALostLockWithoutAResponseFromTheCluster() {
     TrimaranNode node = Backend.cluster().nodes().getLast();
     Trimaran client =
         closing(

@@ -81,7 +81,7 @@ class MapContractTest {
 
   @ParameterizedTest
   @EnumSource
-  void writesConditionallyAndKeepsNamesApart(Backend backend) {
+  void writesConditionallyAndIsolatesMapsByName(Backend backend) {
     try (Trimaran client = backend.connect()) {
       var map = map(client);
       var nested = client.map(name + "/b", String.class, String.class);
@@ -105,7 +105,7 @@ class MapContractTest {
 
   @ParameterizedTest
   @EnumSource
-  void theClusterRejectsAHolderThatHasNotNoticedItsLoss(Backend backend) throws Exception {
+  void theClusterRejectsWritesFromAStaleLockHolder(Backend backend) throws Exception {
     try (Trimaran client = backend.connect()) {
       LockHandle lock = client.lock(name).acquire(Backend.TIMEOUT);
       var fenced = map(client).fencedBy(new UnawareHolder(lock.key(), lock.token(), true));
@@ -153,7 +153,7 @@ class MapContractTest {
 
   @ParameterizedTest
   @EnumSource
-  void aSlowOrFailingListenerMissesNothingAndDelaysNobody(Backend backend) {
+  void aSlowOrFailingListenerNeitherMissesEventsNorDelaysOthers(Backend backend) {
     try (Trimaran client = backend.connect()) {
       var map = map(client);
       map.put("0", "initial");

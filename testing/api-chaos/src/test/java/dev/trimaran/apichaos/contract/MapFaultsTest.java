@@ -116,7 +116,7 @@ class MapFaultsTest {
   }
 
   @Test
-  void aWatchAndANewClientLeaveAPausedSeed() {
+  void aWatchAndANewClientFailOverFromAPausedSeed() {
     TrimaranNode seed = follower();
     try (Trimaran watcher = connect(seed);
         Trimaran late = connect(seed, cluster.keyValueLeader())) {
@@ -128,7 +128,7 @@ class MapFaultsTest {
   }
 
   @Test
-  void aWatchLeavesAPartitionedNode() {
+  void aWatchFailsOverFromAPartitionedNode() {
     TrimaranNode seed = follower();
     try (Trimaran watcher = connect(seed)) {
       watch(watcher);
@@ -139,7 +139,7 @@ class MapFaultsTest {
   }
 
   @Test
-  void aRegistrationReportsItsLossAndReturnsUnlessItsKeyIsTaken() {
+  void aLostRegistrationIsReportedAndRestoredUnlessItsKeyIsTaken() {
     var losses = new AtomicInteger();
     map.register("taken", "1").onLost(losses::incrementAndGet);
     map.register("a", "1").onLost(losses::incrementAndGet);
