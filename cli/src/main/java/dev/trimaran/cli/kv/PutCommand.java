@@ -5,7 +5,6 @@ import dev.trimaran.admin.connection.kv.EtcdMessage;
 import dev.trimaran.cli.connection.ConnectionOptions;
 import dev.trimaran.cli.model.Arguments;
 import dev.trimaran.cli.output.ConsoleCommand;
-import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.local.ClusterFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -37,10 +36,7 @@ public final class PutCommand extends ConsoleCommand {
   private byte[] standardInput() {
     if (Arguments.looksLikeJson(options.key)) {
       String command = "trimaran kv put KEY " + ClusterFiles.shellQuote(options.key);
-      if (console().terminal()) {
-        throw TrimaranException.usage("the key is missing: the only argument is JSON", command);
-      }
-      // JSON is a valid key, so a script that pipes in the value must keep working.
+      // JSON is a valid key, so this is not an error.
       output().info("using the JSON as the key; to store it as a value, run " + command);
     }
     output().progress("reading VALUE from standard input; press Ctrl-D to finish");
