@@ -48,14 +48,14 @@ class DeciderFixtureTest {
       DeciderFixture.of(ACCOUNT).given(new Happened.Deposited(100));
 
   @Test
-  void whatIsSoPasses() {
+  void correctExpectationsPass() {
     rich.when(-60).then(new Happened.Withdrawn(60, "ada")).thenState(40);
     rich.when(-160).thenRefused(Poor.class).thenRefused("only 100").thenState(100);
     rich.when(0).thenNothing();
   }
 
   @Test
-  void otherEventsAreShownSideBySide() {
+  void reportsUnexpectedEventsAsADiff() {
     assertThatThrownBy(() -> rich.when(-60).then(new Happened.Withdrawn(50, "ada")))
         .isInstanceOf(AssertionError.class)
         .hasMessage(
@@ -76,7 +76,7 @@ class DeciderFixtureTest {
   }
 
   @Test
-  void refusalsAreTold() {
+  void reportsUnexpectedMissingAndWrongRejections() {
     assertThatThrownBy(() -> rich.when(-101).thenNothing())
         .hasMessageContaining("expected the command to succeed, but it was rejected")
         .hasCauseInstanceOf(Poor.class);
@@ -90,7 +90,7 @@ class DeciderFixtureTest {
   }
 
   @Test
-  void theSlowerOfTwoIsDecidedAgain() {
+  void retriesTheSecondOfTwoConcurrentCommands() {
     rich.whenConcurrently(-60, -60)
         .then(new Happened.Withdrawn(60, "ada"))
         .thenSecondRefused(Poor.class)
@@ -101,7 +101,7 @@ class DeciderFixtureTest {
   }
 
   @Test
-  void whatHoldsInOneOrderOnlyFails() {
+  void failsIfAnExpectationHoldsForOnlyOneCommandOrder() {
     assertThatThrownBy(() -> rich.whenConcurrently(50, -150).thenSecondRefused(Poor.class))
         .hasMessageContaining("when\n    50\n    -150\n")
         .hasMessageContaining("but it succeeded");

@@ -37,7 +37,7 @@ class GoldenEventsTest {
   }
 
   @Test
-  void filesAreWrittenOnDemandAndHoldFromThenOn() throws Exception {
+  void writesAMissingGoldenFileOnlyOnRequest() throws Exception {
     assertThatThrownBy(() -> golden(FIRST).check(new First.Opened("ada")))
         .isInstanceOf(AssertionError.class)
         .hasMessage(
@@ -53,7 +53,7 @@ class GoldenEventsTest {
   }
 
   @Test
-  void aRecordThatChangedWithoutANewVersionIsNoticed() {
+  void detectsARecordThatChangedWithoutANewVersion() {
     golden(FIRST).writing(true).check(new First.Opened("ada"));
     assertThatThrownBy(
             () -> golden(JsonEvents.of(Second.Opened.class)).check(new Second.Opened("ada")))
@@ -62,7 +62,7 @@ class GoldenEventsTest {
   }
 
   @Test
-  void everyVersionIsProvedToBeReadable() {
+  void checksThatEveryEventVersionIsReadable() {
     golden(FIRST).writing(true).check(new First.Opened("ada"));
     golden(SECOND).writing(true).check(new Second.Opened("ada"));
     JsonEvents third =

@@ -57,21 +57,21 @@ class ReleasedGoldenFilesTest {
   }
 
   @Test
-  void theyPassAndAreNotRewritten() {
+  void releasedFilesPassAndAreNotRewritten() {
     golden(GoldenSamples.EVENTS).check(GoldenSamples.all());
     golden(GoldenSamples.EVENTS).writing(true).check(GoldenSamples.all());
     assertThat(files.resolve("Met.1.json")).hasSameBinaryContentAs(released.resolve("Met.1.json"));
   }
 
   @Test
-  void theyPassWithADerivedMapperAndWithANewGetter() {
+  void releasedFilesPassWithADerivedMapperOrANewGetter() {
     var own = GoldenSamples.EVENTS.mapper().rebuild().addModule(new SimpleModule("own")).build();
     golden(GoldenSamples.EVENTS.with(own)).check(GoldenSamples.all());
     golden(WithGetter.Priced.class).check(new WithGetter.Priced(SMALL, ROUND, PRECISE, 1.1f));
   }
 
   @Test
-  void realChangesStillFail() {
+  void changedFieldsValuesAndUpcastersFailTheCheck() {
     assertThatThrownBy(
             () -> golden(Changed.Priced.class).check(new Changed.Priced(SMALL, ROUND, PRECISE)))
         .hasMessageContainingAll("the sample is written as", "this event is");
@@ -85,7 +85,7 @@ class ReleasedGoldenFilesTest {
   }
 
   @Test
-  void aDamagedFileIsNamed() throws Exception {
+  void reportsTheNameOfACorruptFile() throws Exception {
     for (String content : List.of("", "[]", "{\"written\":")) {
       Files.writeString(files.resolve("Met.1.json"), content);
       assertThatThrownBy(() -> golden(GoldenSamples.EVENTS).check())

@@ -31,12 +31,14 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Tests expected revisions, multi-stream appends, and the stored fields of an event. */
 interface AppendContract extends LogUnderTest {
 
   @Test
+  @DisplayName("An append succeeds only if the stream has the expected revision")
   default void eachExpectationIsMetOrRefused() {
     Map<ExpectedRevision, List<Boolean>> absentThenOfTwoEvents =
         Map.of(
@@ -78,6 +80,7 @@ interface AppendContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("A multi-stream append writes its events consecutively and in order")
   default void severalStreamsAreWrittenTogetherInOrder() {
     String one = fresh("order");
     String other = fresh("stock");
@@ -98,6 +101,7 @@ interface AppendContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("A rejected append reports every revision conflict and writes nothing")
   default void allExpectationsThatFailAreToldAndNothingIsWritten() {
     String one = fresh("order");
     String other = fresh("stock");
@@ -114,6 +118,7 @@ interface AppendContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("An append without events only checks the expected revision")
   default void guardsCheckAndWriteNothing() {
     String guarded = fresh("order");
     String written = fresh("stock");
@@ -128,6 +133,7 @@ interface AppendContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("Expected revisions refer to the state before the append")
   default void expectationsAreOfStreamsAsTheyWereBefore() {
     String stream = fresh("order");
     var first = new StreamAppend(stream, ExpectedRevision.NO_STREAM, events(2));
@@ -141,6 +147,7 @@ interface AppendContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("Only one concurrent append with the same expected revision succeeds")
   default void ofManyWritersWithOneExpectationOneWins() throws Exception {
     String stream = fresh("order");
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -159,6 +166,7 @@ interface AppendContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("An event is read back unchanged")
   default void anEventIsKeptAsItWas() {
     String stream = fresh("käse/\u6f22\u5b57 \ud83e\uddc0");
     byte[] every = new byte[256];
@@ -181,6 +189,7 @@ interface AppendContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("Large events are read back completely")
   default void largeEventsComeInPages() {
     String stream = fresh("film");
     List<ProposedEvent> large = new ArrayList<>();
@@ -200,6 +209,7 @@ interface AppendContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("An invalid append is rejected with the reason")
   default void whatIsNoAppendIsRefusedByItsFault() {
     String stream = fresh("order");
     String[] tags = new String[65];

@@ -15,12 +15,14 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Tests waiting for new events. */
 interface AwaitContract extends LogUnderTest {
 
   @Test
+  @DisplayName("awaitBeyond returns immediately if a later event exists")
   default void whatIsThereIsNotWaitedFor() throws Exception {
     long position = written(log(), all(any(fresh("order"), event("Happened")))).position();
     assertThat(log().awaitBeyond(position - 1, Duration.ZERO)).isTrue();
@@ -28,6 +30,7 @@ interface AwaitContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("awaitBeyond returns false after its timeout")
   default void theTimeToWaitEnds() throws Exception {
     long last = lastPosition(log());
     assertThat(log().awaitBeyond(last, Duration.ZERO)).isFalse();
@@ -35,6 +38,7 @@ interface AwaitContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("An append wakes a waiting reader, which can read the new event")
   default void whoWaitsIsToldAndCanReadWhatCame() throws Exception {
     long last = lastPosition(log());
     var started = new CompletableFuture<Void>();
@@ -52,6 +56,7 @@ interface AwaitContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("awaitBeyond can be interrupted")
   default void whoWaitsCanBeInterrupted() {
     long last = lastPosition(log());
     Thread.currentThread().interrupt();

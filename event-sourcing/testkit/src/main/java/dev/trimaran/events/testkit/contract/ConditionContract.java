@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.Test;
 interface ConditionContract extends LogUnderTest {
 
   @Test
+  @DisplayName("A condition fails if a matching event follows its position")
   default void anEventThatTheDecisionHasNotSeenIsInTheWay() {
     String course = fresh("course");
     String stream = fresh("enrolment");
@@ -49,6 +51,7 @@ interface ConditionContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("A query item matches any of its types and all of its tags")
   default void anItemMeansOneOfItsTypesAndAllOfItsTags() {
     String course = fresh("course");
     String student = fresh("student");
@@ -71,6 +74,7 @@ interface ConditionContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("Only the first of two appends with overlapping conditions succeeds")
   default void ofTwoDecisionsOnTheSameEventsOneIsWritten() {
     String course = fresh("course");
     String student = fresh("student");
@@ -95,6 +99,7 @@ interface ConditionContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("Concurrent conditional appends do not overbook a course")
   default void noMoreSeatsAreGivenThanThereAre() throws Exception {
     String course = fresh("course");
     int seats = 5;
@@ -124,6 +129,7 @@ interface ConditionContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("An empty query matches any event")
   default void aQueryWithoutItemsMeansAnyEvent() {
     long before = lastPosition(log());
     written(log(), all(any(fresh("order"), event("Happened"))));
@@ -134,6 +140,7 @@ interface ConditionContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("A revision conflict takes precedence over a failed condition")
   default void expectationsAreToldBeforeAConditionThatFailsToo() {
     String tag = fresh("course");
     written(log(), all(any(fresh("order"), event("Happened", tag))));
@@ -142,6 +149,7 @@ interface ConditionContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("A query with too many types and tags is rejected")
   default void aQueryHasALimit() {
     List<String> tags = Collections.nCopies(1025, "tag:1");
     EventQuery query = tagged(tags.toArray(String[]::new));

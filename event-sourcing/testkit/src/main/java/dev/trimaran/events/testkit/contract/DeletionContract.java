@@ -21,6 +21,7 @@ import dev.trimaran.events.toolkit.log.RecordedEvent;
 import java.util.List;
 import java.util.UUID;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Tests deleting, truncating and limiting streams. */
@@ -31,6 +32,7 @@ interface DeletionContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("A deleted stream reads as empty and can be recreated")
   default void aDeletedStreamReadsAsNoneAndMayBeWrittenAnew() {
     String stream = fresh("order");
     Append first = Append.to(stream, ExpectedRevision.NO_STREAM, events(3));
@@ -49,6 +51,7 @@ interface DeletionContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("The metadata of a recreated stream can be written back")
   default void theMetadataOfARevivedStreamCanBeWrittenBack() {
     String stream = fresh("order");
     written(log(), Append.limit(stream, 2));
@@ -71,6 +74,7 @@ interface DeletionContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("A deletion with the wrong expected revision is rejected")
   default void aStreamThatIsNotAsExpectedIsNotDeleted() {
     String stream = fresh("order");
     written(log(), Append.to(stream, ExpectedRevision.NO_STREAM, events(2)));
@@ -90,6 +94,7 @@ interface DeletionContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("Truncation hides the events before a revision")
   default void theBeginningOfAStreamIsLetGoOf() {
     String stream = fresh("order");
     written(log(), Append.to(stream, ExpectedRevision.NO_STREAM, events(5)));
@@ -111,6 +116,7 @@ interface DeletionContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("maxCount hides all but the newest events")
   default void maxCountHidesAllButTheNewestEvents() {
     String stream = fresh("order");
     Append first = Append.to(stream, ExpectedRevision.NO_STREAM, events(5));
@@ -126,6 +132,7 @@ interface DeletionContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("maxCount applies to a new stream and survives truncation and deletion")
   default void maxCountAppliesToANewStreamAndSurvivesTruncationAndDeletion() {
     String stream = fresh("order");
     written(log(), Append.limit(stream, 2));
@@ -138,6 +145,7 @@ interface DeletionContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("Read-only system streams cannot be deleted or truncated")
   default void whatNobodyWritesToIsNotTakenAway() {
     for (String name : List.of("$all", "$ce-order")) {
       for (ThrowingCallable call :

@@ -14,6 +14,7 @@ import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.serialization.Shredded;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
  */
 public interface ErasureContract extends LogUnderTest {
   @Test
+  @DisplayName("An erasure removes the events and snapshots of one data subject")
   default void erasesTheEventsAndSnapshotsOfOneSubject() {
     EventStore store = Residents.store(log());
     long start = Samples.lastPosition(log());
@@ -41,6 +43,7 @@ public interface ErasureContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("An erased event still counts for conditions and retries")
   default void anErasedEventStillCountsForConditionsAndRetries() {
     String person = Samples.fresh("person");
     ProposedEvent event =
@@ -67,6 +70,7 @@ public interface ErasureContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("A snapshot that races with an erasure is not stored")
   default void aSnapshotThatRacesWithAnErasureIsNotStored() {
     EventStore store = Residents.store(log());
     for (boolean startsFromSnapshot : List.of(false, true)) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Tests event handlers on a log. Add this interface to a subclass of {@link EventLogContract}. */
@@ -23,6 +24,7 @@ public interface HandlerContract extends LogUnderTest {
    * A stuck stream survives a restart, and continues in order after its failed event is skipped.
    */
   @Test
+  @DisplayName("A handler resumes a stuck stream after a restart")
   default void aHandlerResumesAStuckStreamAfterARestart() throws InterruptedException {
     record Numbered(int number) {}
     var store = EventStore.over(log(), JsonEvents.of(Numbered.class));

@@ -22,6 +22,7 @@ import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Tests paged reads of streams and queries in both directions. */
@@ -32,6 +33,7 @@ interface ReadContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("A stream can be read in both directions from any revision")
   default void aStreamIsReadBothWaysFromAnyPlace() {
     String stream = fresh("order");
     written(log(), Append.to(stream, ExpectedRevision.NO_STREAM, events(7)));
@@ -46,6 +48,7 @@ interface ReadContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("Paging returns every event once, in both directions")
   default void pagesFollowEachOther() {
     String stream = fresh("order");
     String tag = fresh("tag");
@@ -63,6 +66,7 @@ interface ReadContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("A page reports where the next page starts")
   default void aPageSaysWhereToReadOn() {
     String stream = fresh("order");
     written(log(), Append.to(stream, ExpectedRevision.NO_STREAM, events(3)));
@@ -78,6 +82,7 @@ interface ReadContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("A missing stream reads as empty")
   default void aStreamThatIsNotThereHasNoEvents() {
     Read read = Read.stream(fresh("order"));
     assertThat(log().read(read)).isEqualTo(new Page(List.of(), 0, true, Page.NONE));
@@ -86,6 +91,7 @@ interface ReadContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("A query finds matching events in all streams")
   default void aQueryFindsWhatMatchesInAllStreams() {
     long before = lastPosition(log());
     String tag = fresh("tag");
@@ -111,6 +117,7 @@ interface ReadContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("Paging through a query with few matches terminates")
   default void aQueryThatMatchesLittleComesToItsEnd() {
     String tag = fresh("tag");
     ProposedEvent rare = event("Happened", tag);
@@ -123,6 +130,7 @@ interface ReadContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("System events do not match any query")
   default void theSystemsEventsMatchNoQuery() {
     long before = lastPosition(log());
     String stream = fresh("order");
@@ -136,6 +144,7 @@ interface ReadContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("A writer reads its own writes")
   default void aWriterReadsWhatItHasWritten() {
     String stream = fresh("order");
     List<Long> read = new ArrayList<>();

@@ -18,6 +18,7 @@ import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.log.StreamAppend;
 import java.util.List;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Tests that retried appends are idempotent. */
@@ -28,6 +29,7 @@ interface RepetitionContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("A retried append returns its original result")
   default void anAppendThatIsSentAgainIsToldWhatBecameOfIt() {
     String stream = fresh("order");
     Append append = Append.to(stream, ExpectedRevision.NO_STREAM, events(3));
@@ -39,6 +41,7 @@ interface RepetitionContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("A partial retry must repeat consecutive events in order")
   default void aPartOfAnAppendIsNoRepetitionUnlessItIsInOrder() {
     String stream = fresh("order");
     ProposedEvent[] sent = events(3).toArray(ProposedEvent[]::new);
@@ -58,6 +61,7 @@ interface RepetitionContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("A retry is recognized only directly after its expected revision")
   default void anIdCountsOnlyBehindTheExpectedRevision() {
     String stream = fresh("order");
     ProposedEvent ping = event("Ping");
@@ -73,6 +77,7 @@ interface RepetitionContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("Event IDs are deduplicated per stream")
   default void anIdCountsWithinItsStream() {
     ProposedEvent event = event("Happened");
     written(log(), all(any(fresh("order"), event)));
@@ -80,6 +85,7 @@ interface RepetitionContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("A multi-stream append cannot mix retried and new events")
   default void severalStreamsAreRepeatedAsAWhole() {
     String one = fresh("order");
     String other = fresh("stock");
@@ -93,6 +99,7 @@ interface RepetitionContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("An append may contain the same event ID twice")
   default void anIdMayComeTwiceInAnAppend() {
     String stream = fresh("order");
     ProposedEvent event = event("Happened");
@@ -103,6 +110,7 @@ interface RepetitionContract extends LogUnderTest {
   }
 
   @Test
+  @DisplayName("A retried append does not check its condition again")
   default void aRepetitionIsAskedForNoCondition() {
     String tag = fresh("course");
     String stream = fresh("order");

@@ -39,13 +39,13 @@ class ContractCanaryTest {
   }
 
   @Test
-  void theLogInMemoryKeepsAllPromises() throws Exception {
+  void theInMemoryLogPassesTheContract() throws Exception {
     assertThat(broken(new MemoryEventLog())).isEmpty();
   }
 
   @ParameterizedTest
   @EnumSource
-  void aBrokenPromiseIsNoticed(Fault fault) throws Exception {
+  void theContractDetectsEachInjectedFault(Fault fault) throws Exception {
     assertThat(broken(new Faulty(new MemoryEventLog(), fault)))
         .hasAtLeastOneElementOfType(AssertionError.class);
   }
