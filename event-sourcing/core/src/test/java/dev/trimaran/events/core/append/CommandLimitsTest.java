@@ -30,13 +30,13 @@ class CommandLimitsTest {
   }
 
   @Test
-  void whatIsAsLargeAsALimitPasses() {
+  void acceptsAnAppendExactlyAtTheLimits() {
     ProposedEvent largest = event("0123456789", 100, List.of("0123456789", "b"));
     assertThatCode(() -> append("äöüäö", largest, 3)).doesNotThrowAnyException();
   }
 
   @Test
-  void whatIsLargerIsToldWhichLimitItPasses() {
+  void reportsWhichLimitAnAppendExceeds() {
     ProposedEvent small = event("t", 1, List.of());
     assertThatThrownBy(() -> append("äöüäöx", small, 1))
         .hasMessage("the stream name has 11 bytes, but streamNameBytes allows 10");

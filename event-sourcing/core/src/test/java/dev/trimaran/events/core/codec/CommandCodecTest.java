@@ -54,7 +54,7 @@ final class CommandCodecTest {
   }
 
   @Test
-  void aCommandIsReadAsItWasWritten() throws DecodeException {
+  void commandsRoundTrip() throws DecodeException {
     byte[] bytes = CommandCodec.encode(append());
     var decoded = (EventCommand.Append) CommandCodec.decode(ByteBuffer.wrap(bytes));
     assertThat(decoded).usingRecursiveComparison().isEqualTo(append());
@@ -65,7 +65,7 @@ final class CommandCodecTest {
   }
 
   @Test
-  void decidingTakesOnlyMetadataAlong() throws DecodeException {
+  void decodeToDecideOmitsPayloadsExceptStreamMetadata() throws DecodeException {
     byte[] bytes = CommandCodec.encode(append());
     var decoded = (EventCommand.Append) CommandCodec.decodeToDecide(ByteBuffer.wrap(bytes));
     assertThat(decoded.writes().get(0).events().get(0).data()).isEmpty();
@@ -74,7 +74,7 @@ final class CommandCodecTest {
   }
 
   @Test
-  void anEventIsReadByItsNumber() throws DecodeException {
+  void readsEventsByTheirIndexInTheCommand() throws DecodeException {
     ByteBuffer bytes = ByteBuffer.wrap(CommandCodec.encode(append()));
     List<StoredEvent> two = CommandEvents.read(bytes, 1, 2);
     assertThat(two).extracting(StoredEvent::stream).containsExactly("a", "$$a");
@@ -84,7 +84,7 @@ final class CommandCodecTest {
   }
 
   @Test
-  void aScavengedEventKeepsWhatDecidesAndLosesTheRest() throws DecodeException {
+  void aScavengedEventKeepsItsIdAndTagsButNotItsPayload() throws DecodeException {
     byte[] bytes = CommandCodec.encode(append(), CommandVersion.LATEST, number -> number == 1);
     StoredEvent gone = CommandEvents.read(ByteBuffer.wrap(bytes), 1, 1).getFirst();
     assertThat(gone.scavenged()).isTrue();
@@ -96,7 +96,7 @@ final class CommandCodecTest {
   }
 
   @Test
-  void whatRemainsOfACommandDecidesAsItDid() throws DecodeException {
+  void scavengesACommandIncrementallyAndKeepsStreamLimits() throws DecodeException {
     byte[] whole = CommandCodec.encode(append());
     assertThat(ScavengedCommand.of(ByteBuffer.wrap(whole), (number, stream, created) -> false))
         .isNull();
@@ -119,7 +119,7 @@ final class CommandCodecTest {
   }
 
   @Test
-  void whatRemainsOfACommandHasItsVersion() throws DecodeException {
+  void aScavengedCommandKeepsItsVersion() throws DecodeException {
     for (int version = CommandVersion.FIRST; version <= CommandVersion.LATEST; version++) {
       ByteBuffer whole = ByteBuffer.wrap(CommandCodec.encode(append(), version));
       byte[] rest = ScavengedCommand.of(whole, (number, stream, created) -> true);
@@ -172,7 +172,7 @@ final class CommandCodecTest {
   }
 
   @Test
-  void resultsAreReadAsTheyWereWritten() throws DecodeException {
+  void resultsRoundTrip() throws DecodeException {
     for (CommandResult result :
         List.of(
             new CommandResult.Written(

@@ -21,7 +21,7 @@ final class MetadataJsonTest {
   }
 
   @Test
-  void threeNumbersAreRead() {
+  void parsesMaxCountMaxAgeAndTruncateBefore() {
     assertThat(read("{\"$maxCount\": 10, \"$maxAge\":3600 ,\"$tb\":5}"))
         .isEqualTo(new StreamMetadata(10, 3600, 5));
     assertThat(read("{\"$tb\":9223372036854775807}").truncateBefore())
@@ -29,7 +29,7 @@ final class MetadataJsonTest {
   }
 
   @Test
-  void therestIsPassed() {
+  void skipsOtherFields() {
     String json =
         "{\"$acl\":{\"$r\":[\"$all\",\"}\"],\"x\":{}},\"own\":[1,{\"$tb\":9}],\"e\":\"\\\"\\u0041\","
             + "\"t\":true,\"n\":null,\"d\":1.5,\"$maxCount\":3}";
@@ -54,12 +54,12 @@ final class MetadataJsonTest {
         "{\"a\":\"\\u12",
         "{\"a\":\"\\uzzzz\"}"
       })
-  void whatIsNotAsItShouldBeSaysNothing(String json) {
+  void treatsInvalidMetadataAsEmpty(String json) {
     assertThat(read(json)).isEqualTo(StreamMetadata.NONE);
   }
 
   @Test
-  void deepNestingIsRefusedWithoutHarm() {
+  void deepNestingDoesNotOverflowTheStack() {
     assertThat(read("{\"a\":" + "[".repeat(100_000))).isEqualTo(StreamMetadata.NONE);
   }
 
@@ -70,7 +70,7 @@ final class MetadataJsonTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Tag("seeded")
-  void randomBytesDoNoHarm(long seed) {
+  void randomInputDoesNotThrow(long seed) {
     var random = new SplittableRandom(seed);
     for (int i = 0; i < 20_000; i++) {
       byte[] bytes = new byte[random.nextInt(40)];
@@ -83,7 +83,7 @@ final class MetadataJsonTest {
   }
 
   @Test
-  void theLimitsOfADocumentSayTheSame() {
+  void reducingADocumentToItsLimitsPreservesTheirValues() {
     for (String json :
         List.of(
             "{\"$maxCount\":3,\"$acl\":{\"$r\":\"a\"},\"$tb\":9223372036854775807}",

@@ -45,7 +45,7 @@ final class TaggedEventsTest {
   }
 
   @Test
-  void aLongNameCostsNoMoreThanAShortOne() {
+  void longTypesAndTagsDoNotInflateTheCheckpoint() {
     var tagged = new TaggedEvents(HASH);
     for (int i = 0; i < 1000; i++) {
       String name = "x".repeat(60_000) + i;
@@ -65,7 +65,7 @@ final class TaggedEventsTest {
   @MethodSource("seeds")
   @Tag("seeded")
   @Tag("slow")
-  void answersAsAWalkThroughAllEventsWould(long seed) throws DecodeException {
+  void queriesAgreeWithALinearScan(long seed) throws DecodeException {
     var random = new SplittableRandom(seed);
     var tagged = new TaggedEvents(HASH);
     List<ProposedEvent> log = new ArrayList<>();

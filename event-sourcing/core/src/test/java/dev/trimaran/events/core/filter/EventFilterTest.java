@@ -22,7 +22,7 @@ final class EventFilterTest {
   }
 
   @Test
-  void prefixesOfStreamsAndTypes() {
+  void filtersByStreamOrTypePrefix() {
     var streams = new EventFilter.Prefix(EventFilter.Subject.STREAM, List.of("order-", "cart-"));
     assertThat(streams.matches(event("order-1", "x"))).isTrue();
     assertThat(streams.matches(event("an-order-1", "x"))).isFalse();
@@ -32,7 +32,7 @@ final class EventFilterTest {
   }
 
   @Test
-  void aTestOfTheNameOrTheType() {
+  void filtersByAPredicateOnTheStreamName() {
     var even = new EventFilter.Matching(EventFilter.Subject.STREAM, name -> name.length() % 2 == 0);
     assertThat(even.matches(event("ab", "x"))).isTrue();
     assertThat(even.matches(event("abc", "xy"))).isFalse();

@@ -15,7 +15,7 @@ final class GroupParkingTest {
   private final GroupHarness shell = new GroupHarness(SETTINGS);
 
   @Test
-  void row12ParkedMessagesAreReplayedWhileAcksArrive() {
+  void replaysParkedMessagesWhileAcksArrive() {
     shell.append(10);
     shell.connect(1, 4);
     shell.nack(1, NackAction.PARK, 0, 1, 2);
@@ -36,7 +36,7 @@ final class GroupParkingTest {
   }
 
   @Test
-  void parkedMessagesAreForgottenUpToAPlace() {
+  void discardsParkedMessagesUpToAPosition() {
     shell.append(4);
     shell.connect(1, 10);
     shell.nack(1, NackAction.PARK, 0, 1, 2, 3);
@@ -54,7 +54,7 @@ final class GroupParkingTest {
   }
 
   @Test
-  void aReplayThatIsCutShortLosesNothing() {
+  void aRestartDuringAReplayKeepsAllParkedMessages() {
     shell.append(3);
     shell.connect(1, 10);
     shell.nack(1, NackAction.PARK, 0, 1, 2);
@@ -68,7 +68,7 @@ final class GroupParkingTest {
   }
 
   @Test
-  void someOfTheParkedAndAgainParked() {
+  void aMessageFromAPartialReplayCanBeParkedAgain() {
     shell.append(3);
     shell.connect(1, 10);
     shell.nack(1, NackAction.PARK, 0, 1, 2);

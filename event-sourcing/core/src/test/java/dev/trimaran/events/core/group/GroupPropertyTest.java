@@ -56,7 +56,7 @@ final class GroupPropertyTest {
   @MethodSource("seeds")
   @Tag("seeded")
   @Tag("slow")
-  void nothingIsLostAndNobodyHasTooMany(long seed) {
+  void neverLosesAMessageOrExceedsAConsumersBuffer(long seed) {
     play(seed);
   }
 
@@ -64,7 +64,7 @@ final class GroupPropertyTest {
    * At least once, whatever happens to consumers and leaders, is what the checkpoint stands for.
    */
   @Test
-  void findsACheckpointThatIsPastWhatWasHandled() {
+  void detectsACheckpointThatSkipsUnhandledMessages() {
     int found = 0;
     for (long seed = 1; seed <= SEEDS; seed++) {
       handled.clear();

@@ -25,7 +25,7 @@ final class GroupTest {
   }
 
   @Test
-  void aConsumerHasAtMostItsBuffer() {
+  void limitsInFlightMessagesToTheConsumersBufferSize() {
     shell.append(10);
     shell.connect(1, 3);
     assertThat(shell.placesOf(1)).containsExactly(0L, 1L, 2L);
@@ -34,7 +34,7 @@ final class GroupTest {
   }
 
   @Test
-  void noMoreConsumersThanAllowed() {
+  void rejectsConsumersAboveTheMaximum() {
     shell.connect(1, 1);
     shell.connect(2, 1);
     shell.connect(3, 1);
@@ -47,7 +47,7 @@ final class GroupTest {
   // ---- strategies
 
   @Test
-  void roundRobinTakesTurnsAndSkipsTheFull() {
+  void roundRobinSkipsFullConsumers() {
     shell.connect(1, 2);
     shell.connect(2, 10);
     shell.append(6);
@@ -56,7 +56,7 @@ final class GroupTest {
   }
 
   @Test
-  void dispatchToSingleUsesOneUntilItIsFull() {
+  void dispatchToSingleUsesOneConsumerUntilItIsFull() {
     var single = new GroupHarness(settings(ConsumerStrategy.DISPATCH_TO_SINGLE));
     single.connect(1, 2);
     single.connect(2, 10);
@@ -89,7 +89,7 @@ final class GroupTest {
   }
 
   @Test
-  void aPinWithMessagesInFlightIsNotMovedToANewcomer() {
+  void aPinnedStreamWithMessagesInFlightDoesNotMoveToANewConsumer() {
     var pinned = new GroupHarness(settings(ConsumerStrategy.PINNED));
     pinned.connect(1, 100);
     for (int i = 0; i < 10; i++) {
@@ -119,7 +119,7 @@ final class GroupTest {
   // ---- row 12: nack storm
 
   @Test
-  void row12aNackStormEndsAmongTheParked() {
+  void parksMessagesAfterRepeatedNacks() {
     shell.append(3);
     shell.connect(1, 10);
     for (int round = 0; round < 3; round++) {
@@ -135,7 +135,7 @@ final class GroupTest {
   }
 
   @Test
-  void parkSkipAndStop() {
+  void appliesTheParkSkipAndStopNackActions() {
     shell.append(3);
     shell.connect(1, 10);
     shell.nack(1, NackAction.PARK, 0);
@@ -151,7 +151,7 @@ final class GroupTest {
   }
 
   @Test
-  void aMessageThatCouldNotBeParkedIsHeldUntilItIs() {
+  void retriesFailedParkingBeforeAdvancingTheCheckpoint() {
     shell.append(1);
     shell.connect(1, 10);
     shell.answersAtOnce = false;
@@ -169,7 +169,7 @@ final class GroupTest {
   // ---- row 12: timeouts and late acks
 
   @Test
-  void row12aTimeoutRetriesAndALateAckCounts() {
+  void redeliversAfterATimeoutAndAcceptsALateAck() {
     shell.connect(1, 1);
     shell.connect(2, 1);
     shell.append(1);
@@ -186,7 +186,7 @@ final class GroupTest {
   }
 
   @Test
-  void aLateAckOfAMessageThatWaitsToBeToldAgain() {
+  void aLateAckCancelsAPendingRedelivery() {
     shell.append(2);
     shell.connect(1, 1);
     shell.connect(2, 1);
@@ -199,7 +199,7 @@ final class GroupTest {
   }
 
   @Test
-  void aLateNackSaysNothing() {
+  void ignoresALateNack() {
     shell.connect(1, 1);
     shell.connect(2, 1);
     shell.append(1);
@@ -210,7 +210,7 @@ final class GroupTest {
   }
 
   @Test
-  void acksOfUnknownAndForeignMessagesSayNothing() {
+  void ignoresAcksForUnknownMessagesAndFromOtherConsumers() {
     shell.append(1);
     shell.connect(1, 1);
     shell.connect(2, 1);
@@ -222,7 +222,7 @@ final class GroupTest {
   // ---- row 12: retry counts survive
 
   @Test
-  void row12RetryCountsSurviveARestart() {
+  void retryCountsSurviveARestart() {
     shell.append(4);
     shell.connect(1, 10);
     shell.ack(1, 0);
@@ -239,7 +239,7 @@ final class GroupTest {
   }
 
   @Test
-  void retryCountsOfMessagesNotYetReadAgainAreKept() {
+  void keepsTheRetryCountsOfUnreadMessagesAfterARestart() {
     shell.append(30);
     shell.connect(1, 30);
     shell.nack(1, NackAction.RETRY, 29);
@@ -254,7 +254,7 @@ final class GroupTest {
   // ---- row 12: the checkpoint
 
   @Test
-  void row12TheCheckpointIsBelowTheLowestUnacknowledged() {
+  void theCheckpointStaysBeforeTheFirstUnacknowledgedMessage() {
     shell.append(10);
     shell.connect(1, 10);
     shell.ack(1, 1, 2, 3, 4, 5);
@@ -268,7 +268,7 @@ final class GroupTest {
   }
 
   @Test
-  void aCheckpointComesByTimeOrByCount() {
+  void writesACheckpointAfterAnIntervalOrAMessageCount() {
     var counted =
         new GroupHarness(
             new GroupSettings(
@@ -287,7 +287,7 @@ final class GroupTest {
   }
 
   @Test
-  void placesWithoutMessagesAreCheckpointedNowAndThen() {
+  void checkpointsALongRangeWithoutMatchingEvents() {
     shell.answersAtOnce = false;
     shell.pass(0);
     shell.step(new GroupInput.Page(List.of(), 900, true));
@@ -301,7 +301,7 @@ final class GroupTest {
   // ---- what else
 
   @Test
-  void twoEventsOfOneIdAreToldOneAfterTheOther() {
+  void deliversEventsWithTheSameIdOneAtATime() {
     shell.appendWithId(GroupHarness.id(5), "a");
     shell.appendWithId(GroupHarness.id(5), "b");
     shell.connect(1, 10);
@@ -311,7 +311,7 @@ final class GroupTest {
   }
 
   @Test
-  void noMoreIsReadThanTheBufferHolds() {
+  void limitsReadAheadToTheBufferSize() {
     shell.connect(1, 1);
     shell.append(100);
     assertThat(shell.group.measure(0).waiting()).isEqualTo(46);
@@ -323,7 +323,7 @@ final class GroupTest {
   }
 
   @Test
-  void whenTheOldestWasRecordedIsKnownWithoutConsumersAndAfterARestart() {
+  void tracksTheOldestMessageTimestampWithoutConsumersAndAfterARestart() {
     assertThat(shell.group.oldestCreated()).isEqualTo(-1);
     shell.created = 1_000;
     shell.append(1);
@@ -341,7 +341,7 @@ final class GroupTest {
   }
 
   @Test
-  void theAgeOfTheOldestIsTold() {
+  void reportsTheAgeOfTheOldestUnacknowledgedMessage() {
     shell.append(2);
     shell.connect(1, 10);
     shell.pass(700);

@@ -26,7 +26,7 @@ final class DamagedSegmentTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Tag("seeded")
-  void everyFlippedBitIsFoundWhenItIsRead(long seed) {
+  void detectsFlippedBitsOnRead(long seed) {
     byte[] sound = bytes();
     SeededRandomness random = new SeededRandomness(seed);
     for (int round = 0; round < 150; round++) {
@@ -40,7 +40,7 @@ final class DamagedSegmentTest {
   }
 
   @Test
-  void aTornFileHasNoFooter() {
+  void rejectsATornFile() {
     byte[] sound = bytes();
     for (int length = 32; length < sound.length; length += 97) {
       byte[] torn = Arrays.copyOf(sound, length);
@@ -59,7 +59,7 @@ final class DamagedSegmentTest {
   }
 
   @Test
-  void aCutJournalIsNotASegment() throws DecodeException {
+  void rejectsATruncatedJournal() throws DecodeException {
     byte[] journal = log.open.journal().toBuffer().array();
     assertThat(Journal.replay(ByteBuffer.wrap(journal), 3000, 7).size()).isEqualTo(3000);
     for (int length = 0; length < journal.length; length += 101) {

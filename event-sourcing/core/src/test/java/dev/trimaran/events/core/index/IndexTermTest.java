@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 final class IndexTermTest {
 
   @Test
-  void theCategoryGoesToTheFirstDash() {
+  void theCategoryIsTheStreamNameBeforeTheFirstDash() {
     assertThat(of("order-17-a", "placed", 4, "user:1", "user:2", "user:1"))
         .containsExactly(
             IndexTerm.type("placed"),
@@ -29,7 +29,7 @@ final class IndexTermTest {
   }
 
   @Test
-  void theSystemsEventsAreFoundByTypeOnly() {
+  void systemEventsAreNotIndexedAsOrdinaryEvents() {
     assertThat(of("$$order-1", "$metadata", 0)).containsExactly(IndexTerm.type("$metadata"));
     assertThat(of("$users-x", "made", 0))
         .containsExactly(IndexTerm.type("made"), IndexTerm.STREAM_START);
@@ -38,7 +38,7 @@ final class IndexTermTest {
   }
 
   @Test
-  void namesThatDifferInCaseOrFormHaveHashesOfTheirOwn() {
+  void namesThatDifferInCaseOrUnicodeFormHashDifferently() {
     List<String> names = List.of("", "a", "A", "a@b", "$a", "é", "e\u0301", "x".repeat(65_536));
     assertThat(names.stream().map(Hashes::stream).distinct()).hasSameSizeAs(names);
     assertThat(Hashes.stream("order-1")).as("part of the format").isEqualTo(ORDER_1);
@@ -58,7 +58,7 @@ final class IndexTermTest {
    * segment stays quick only when its keys have an order.
    */
   @Test
-  void tagsOfOneHashDoNotStallTheIndex() {
+  void indexesCollidingTagsInLinearTime() {
     Growth.assertLinear(1 << 15, this::indexCollidingTags);
   }
 

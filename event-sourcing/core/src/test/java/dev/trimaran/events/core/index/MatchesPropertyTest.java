@@ -31,7 +31,7 @@ final class MatchesPropertyTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Tag("seeded")
-  void matchesAreThoseOfTheList(long seed) throws Exception {
+  void queryMatchesAgreeWithALinearScan(long seed) throws Exception {
     var random = new SeededRandomness(seed);
     long first = random.nextInt(3) * 65_536L;
     var open = new OpenSegment(first, SIZE, 7);

@@ -23,7 +23,7 @@ class StreamTableTest {
 
   /** Names of such hashes are found quickly: the hash is known, and has no secret. */
   @Test
-  void hashesThatAreAlikeDoNotBeginAtOnePlace() {
+  void spreadsSimilarHashesAcrossSlots() {
     // The seed is fixed, because multiplicative hashing spreads keys well only for most secrets.
     var random = new SeededRandomness(1);
     for (int run = 0; run < 20; run++) {

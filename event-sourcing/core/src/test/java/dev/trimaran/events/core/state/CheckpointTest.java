@@ -59,7 +59,7 @@ final class CheckpointTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Tag("seeded")
-  void whatIsAppliedMeanwhileDoesNotShow(long seed) {
+  void aCheckpointExcludesCommandsAppliedAfterItStarts(long seed) {
     var random = new SplittableRandom(seed);
     for (int round = 0; round < 8; round++) {
       play(random, 300);
@@ -74,14 +74,14 @@ final class CheckpointTest {
 
   /** Until the first command of a later version a node may go back to the first release. */
   @Test
-  void theFirstReleaseReadsThoseOfItsOwnCommands() {
+  void keepsTheOldCheckpointFormatForVersionOneCommands() {
     story.version = CommandVersion.FIRST;
     play(new SplittableRandom(1), 10);
     assertThat(story.state.checkpoint().next().toBuffer().get(0)).isEqualTo((byte) 2);
   }
 
   @Test
-  void hashesOfAnotherKeyAreRefused() {
+  void rejectsACheckpointWithADifferentHashKey() {
     play(new SplittableRandom(1), 10);
     var other = new EventState(new SipHash(1, 3), 1_000);
     assertThatThrownBy(() -> other.restore(0, story.state.checkpoint().next().toBuffer()))

@@ -34,7 +34,7 @@ final class CommandVersionsTest {
 
   /** An event may come again: what counts is whether it is where it was to be. */
   @Test
-  void withAnExactRevisionTheSameIdsAreLookedForBehindIt() {
+  void recognizesARetryOnlyDirectlyAfterItsExpectedRevision() {
     assertThat(append(ExpectedRevision.NO_STREAM, 1, 2)).isEqualTo("new 0-1");
     assertThat(append(at(1), 3)).isEqualTo("new 2-2");
     assertThat(append(at(2), 1, 2)).isEqualTo("new 3-4");
@@ -50,7 +50,7 @@ final class CommandVersionsTest {
   }
 
   @Test
-  void aStreamThatComesTwiceInAnAppendIsKnownAgain() {
+  void recognizesARetryThatWritesToOneStreamTwice() {
     append(ExpectedRevision.NO_STREAM, 1);
     StreamAppend[] writes = {
       write("a", at(0), 2, 3), write("b", ExpectedRevision.ANY, 4), write("a", at(0), 5)
@@ -61,7 +61,7 @@ final class CommandVersionsTest {
   }
 
   @Test
-  void checkpointsStoreGapsInAFormatThatOnlyGapsRequire() {
+  void checkpointsUseTheNewFormatOnlyForRevisionGaps() {
     importEvent(0);
     assertThat(story.state.checkpoint().next().toBuffer().get()).isEqualTo((byte) 3);
     importEvent(7);
@@ -80,7 +80,7 @@ final class CommandVersionsTest {
 
   /** Logs of the first release: their positions are what clients have kept. */
   @Test
-  void commandsOfTheFirstVersionAreJudgedAsTheyWere() {
+  void versionOneCommandsKeepTheirDeduplicationRules() {
     story.version = CommandVersion.FIRST;
     append(ExpectedRevision.NO_STREAM, 1, 2);
     append(at(1), 3);

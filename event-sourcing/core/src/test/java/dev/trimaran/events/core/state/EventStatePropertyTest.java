@@ -79,7 +79,7 @@ final class EventStatePropertyTest {
   @MethodSource("seeds")
   @Tag("seeded")
   @Tag("slow")
-  void decidesAsTheModel(long seed) {
+  void commandResultsAgreeWithTheModel(long seed) {
     play(seed, new StateHarness());
   }
 

@@ -50,7 +50,7 @@ final class EventStateTest {
   }
 
   @Test
-  void expectedRevisions() {
+  void enforcesEachKindOfExpectedRevision() {
     refused(story.append("a", EXISTS, 1), StreamState.Kind.ABSENT, -1);
     refused(story.append("a", at(0), 1), StreamState.Kind.ABSENT, -1);
     assertThat(story.append("a", NO_STREAM, 1, 2)).isEqualTo(written("a", 0, 1, 1));
@@ -64,7 +64,7 @@ final class EventStateTest {
   }
 
   @Test
-  void anAppendOfNothingOnlyChecks() {
+  void anEmptyAppendOnlyChecksTheRevision() {
     story.append("a", ANY, 1);
     assertThat(story.append("a", at(0))).isEqualTo(written("a", -1, 0, 0));
     refused(story.append("a", at(1)), StreamState.Kind.LIVE, 0);
@@ -86,7 +86,7 @@ final class EventStateTest {
     }
 
     @Test
-    void twoThatOverlapDoNotBothCommit() {
+    void appendsWithOverlappingConditionsDoNotBothCommit() {
       AppendCondition condition = none(-1, "course:1");
       story.append(condition, tagged("x", 1, "course:1", "student:1"));
       CommandResult second = story.append(condition, tagged("y", 2, "course:1", "student:2"));
@@ -97,7 +97,7 @@ final class EventStateTest {
     }
 
     @Test
-    void tagsAreAllAskedForAndTypesAny() {
+    void aConditionMatchesOnlyEventsWithItsTypeAndAllItsTags() {
       story.append(tagged("x", 1, "course:1"));
       story.append(tagged("x", 2, "student:1"));
       assertThat(story.append(none(-1, "course:1", "student:1"), tagged("x", 3)))
@@ -110,7 +110,7 @@ final class EventStateTest {
     }
 
     @Test
-    void eventsOfTheSystemMatchNothing() {
+    void conditionsIgnoreSystemEvents() {
       var any = new AppendCondition(new EventQuery(List.of()), -1);
       var happened =
           new AppendCondition(
@@ -135,7 +135,7 @@ final class EventStateTest {
     }
 
     @Test
-    void aRestartForgetsNothing() {
+    void conditionsSeeEventsFromBeforeARestart() {
       story.append(tagged("x", 1, "course:1"));
       story.restart();
       assertThat(story.append(none(-1, "course:1"), tagged("x", 2)))
@@ -143,7 +143,7 @@ final class EventStateTest {
     }
 
     @Test
-    void aRepeatIsToldItsFirstResultAlthoughItMeetsItself() {
+    void aRetrySucceedsAlthoughItsOwnEventsViolateItsCondition() {
       AppendCondition condition = none(-1, "course:1");
       story.append(condition, tagged("x", 1, "course:1"));
       assertThat(story.append(condition, tagged("x", 1, "course:1")))
@@ -156,7 +156,7 @@ final class EventStateTest {
   final class DuplicateAppends {
 
     @Test
-    void theSameIdsGiveTheFirstResultWhateverIsExpected() {
+    void aRetryWithoutAnExactRevisionReturnsTheOriginalResult() {
       story.append("a", NO_STREAM, 1, 2);
       story.append("a", ANY, 3);
       for (ExpectedRevision expected : List.of(NO_STREAM, ANY, EXISTS)) {
@@ -166,7 +166,7 @@ final class EventStateTest {
     }
 
     @Test
-    void aPartOfTheSameIdsIsAConflict() {
+    void rejectsPartlyNewOrReorderedEventIds() {
       story.append("a", ANY, 1, 2);
       refused(story.append("a", ANY, 2, 3), StreamState.Kind.LIVE, 1);
       refused(story.append("a", ANY, 2, 1), StreamState.Kind.LIVE, 1);
@@ -174,20 +174,20 @@ final class EventStateTest {
     }
 
     @Test
-    void inAnotherStreamTheSameIdIsNew() {
+    void deduplicatesEventIdsPerStream() {
       story.append("a", ANY, 1);
       assertThat(story.append("b", ANY, 1)).isEqualTo(written("b", 0, 0, 1));
     }
 
     @Test
-    void oneIdManyTimesInABatch() {
+    void aBatchMayRepeatAnEventId() {
       assertThat(story.append("a", ANY, 9, 9, 9)).isEqualTo(written("a", 0, 2, 2));
       assertThat(story.append("a", ANY, 9, 9, 9)).isEqualTo(repeated("a", 0, 2, 2));
       refused(story.append("a", ANY, 9, 9, 9, 9), StreamState.Kind.LIVE, 2);
     }
 
     @Test
-    void twoAppendsSentAgainAsOne() {
+    void recognizesTwoAppendsRetriedAsOneBatch() {
       story.append("a", ANY, 1);
       story.append("b", ANY, 5);
       story.append("a", ANY, 2);
@@ -195,7 +195,7 @@ final class EventStateTest {
     }
 
     @Test
-    void beyondTheWindowAnIdIsForgotten() {
+    void treatsAnIdOutsideTheDeduplicationWindowAsNew() {
       story.append("a", ANY, 1);
       for (int i = 0; i < 999; i++) {
         story.append("b", ANY, 100 + i);
@@ -206,14 +206,14 @@ final class EventStateTest {
     }
 
     @Test
-    void aRestartRemembers() {
+    void recognizesARetryAfterARestart() {
       story.append("a", ANY, 1, 2);
       story.restart();
       assertThat(story.append("a", NO_STREAM, 1, 2)).isEqualTo(repeated("a", 0, 1, 1));
     }
 
     @Test
-    void ofSeveralStreamsAllOrNone() {
+    void aMultiStreamAppendCannotMixRetriedAndNewEvents() {
       story.append(write("a", ANY, 1), write("b", ANY, 2), write("g", NO_STREAM));
       CommandResult again =
           story.append(write("a", NO_STREAM, 1), write("b", NO_STREAM, 2), write("g", EXISTS));
@@ -229,7 +229,7 @@ final class EventStateTest {
   final class Deletes {
 
     @Test
-    void afterASoftDeleteNumbersGoOn() {
+    void revisionsContinueAfterASoftDelete() {
       for (ExpectedRevision expected : List.of(ANY, NO_STREAM, at(1))) {
         String stream = "a" + expected;
         story.append(stream, ANY, 1, 2);
@@ -245,7 +245,7 @@ final class EventStateTest {
     }
 
     @Test
-    void aTombstoneIsForEver() {
+    void aTombstoneIsPermanent() {
       story.append("a", ANY, 1, 2);
       refused(story.tombstone("a", at(0), 1), StreamState.Kind.LIVE, 1);
       assertThat(story.tombstone("a", at(1), 1)).isInstanceOf(CommandResult.Written.class);
@@ -261,7 +261,7 @@ final class EventStateTest {
     }
 
     @Test
-    void aGuardFindsThatAStreamEnded() {
+    void aStreamExistsCheckFailsOnATombstonedStream() {
       story.tombstone("a", ANY, 1);
       refused(
           story.append(write("a", EXISTS), write("b", ANY, 2)),
@@ -274,7 +274,7 @@ final class EventStateTest {
     }
 
     @Test
-    void aStreamThatNeverWasCanBeTombstoned() {
+    void aMissingStreamCanBeTombstoned() {
       assertThat(story.tombstone("never", NO_STREAM, 1)).isInstanceOf(CommandResult.Written.class);
       refused(story.append("never", NO_STREAM, 1), StreamState.Kind.TOMBSTONED, Long.MAX_VALUE);
     }
@@ -282,7 +282,7 @@ final class EventStateTest {
 
   /** Events of several streams in an order of their own, with guards of the same streams. */
   @Test
-  void aStreamMayComeSeveralTimesInOneCommand() {
+  void aCommandMayWriteToOneStreamSeveralTimes() {
     StreamAppend[] writes = {
       write("a", NO_STREAM),
       write("b", NO_STREAM),
@@ -308,7 +308,7 @@ final class EventStateTest {
 
   /** All nodes wait while a command is applied. */
   @Test
-  void manyWritesThatWereThereTakeNoLongerThanEachByItself() {
+  void checksDuplicateWritesInLinearTime() {
     Growth.assertLinear(30_000, this::repeatWritesWithANewOne);
   }
 
@@ -329,7 +329,7 @@ final class EventStateTest {
 
   /** Row 22: names. */
   @Test
-  void namesDifferInAnyOfTheirLetters() {
+  void comparesStreamNamesExactly() {
     String longest = "n".repeat(64 << 10);
     List<String> names =
         List.of(

@@ -163,7 +163,7 @@ final class ScavengePropertyTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Tag("seeded")
-  void whatIsHiddenGoesAndTheLogSaysTheSame(long seed) throws DecodeException {
+  void removesHiddenEventsWithoutChangingTheResultOfAReplay(long seed) throws DecodeException {
     var random = new SplittableRandom(seed);
     Set<Line> expected = new HashSet<>();
     for (int round = 0; round < 6; round++) {

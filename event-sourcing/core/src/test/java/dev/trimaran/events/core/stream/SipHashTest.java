@@ -12,7 +12,7 @@ final class SipHashTest {
   private final SipHash hash = new SipHash(0x0706050403020100L, 0x0f0e0d0c0b0a0908L);
 
   @Test
-  void theReferencesVectors() {
+  void matchesTheReferenceTestVectors() {
     assertThat(hash.hash(new byte[0]))
         .isEqualTo(new StreamKey(0xe6a825ba047f81a3L, 0x930255c71472f66dL));
     assertThat(hash.hash(new byte[] {0}))
@@ -20,7 +20,7 @@ final class SipHashTest {
   }
 
   @Test
-  void everyLengthHasItsOwnHash() {
+  void zeroFilledInputsOfDifferentLengthsHashDifferently() {
     var seen = new java.util.HashSet<StreamKey>();
     for (int length = 0; length < 200; length++) {
       assertThat(seen.add(hash.hash(new byte[length]))).as("length %d", length).isTrue();

@@ -36,7 +36,7 @@ final class StreamHeadsTest {
   }
 
   @Test
-  void aSoftDeletedStreamGoesOnWithItsNumbers() {
+  void revisionsContinueAfterASoftDelete() {
     append("a", 4);
     describe("a", "{\"$tb\":9223372036854775807}");
     assertThat(state("a")).isEqualTo(new StreamState(StreamState.Kind.SOFT_DELETED, 4));
@@ -46,7 +46,7 @@ final class StreamHeadsTest {
   }
 
   @Test
-  void aStreamThatWasDeletedBeforeItHadEventsShowsThoseThatCome() {
+  void deletingAnEmptyStreamDoesNotHideLaterEvents() {
     describe("a", "{\"$maxCount\":2,\"$tb\":9223372036854775807}");
     assertThat(state("a")).isEqualTo(StreamState.ABSENT);
     append("a", 1);
@@ -62,7 +62,7 @@ final class StreamHeadsTest {
   }
 
   @Test
-  void theEndIsForEver() {
+  void aTombstoneIsPermanent() {
     append("a", 4);
     heads.recordTombstone(heads.key("a"));
     describe("a", "{\"$maxCount\":2}");
@@ -70,7 +70,7 @@ final class StreamHeadsTest {
   }
 
   @Test
-  void namesThatShareHalfOfTheirHashStayApart() {
+  void distinguishesNamesWhoseHashesPartlyCollide() {
     var few = new StreamHeads(name -> new StreamKey(7L << 56, name.hashCode()));
     for (int i = 0; i < 1_000; i++) {
       few.recordAppend(few.key("s" + i), i);
@@ -88,7 +88,7 @@ final class StreamHeadsTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Tag("seeded")
-  void aCheckpointIsOfItsMoment(long seed) throws DecodeException {
+  void aCheckpointIsAPointInTimeSnapshot(long seed) throws DecodeException {
     var random = new SplittableRandom(seed);
     Map<String, Long> model = new HashMap<>();
     for (int i = 0; i < 20_000; i++) {

@@ -69,7 +69,7 @@ final class AllSubscriptionTest {
   }
 
   @Test
-  void anEmptyLogIsCaughtUpWithAtOnce() {
+  void catchesUpImmediatelyOnAnEmptyLog() {
     var subscription = new AllSubscription(-1, EventFilter.ALL, 32);
     read(subscription, 10);
     append(2, "wanted");
@@ -79,7 +79,7 @@ final class AllSubscriptionTest {
 
   /** Row 3: a sparse filter still advances, and its checkpoint passes no match. */
   @Test
-  void aSparseFilterTellsItsProgress() {
+  void aSparseFilterReportsProgressWithCheckpoints() {
     append(70, "other");
     append(1, "wanted");
     append(9, "other");
@@ -92,7 +92,7 @@ final class AllSubscriptionTest {
 
   /** Row 4: in history a checkpoint has history's position, not that of the log's end. */
   @Test
-  void aCheckpointInHistoryIsOfHistory() {
+  void aCheckpointDuringCatchUpReportsTheReadPosition() {
     append(200, "other");
     var subscription = new AllSubscription(99, SPARSE, 10);
     read(subscription, 10);
@@ -101,7 +101,7 @@ final class AllSubscriptionTest {
 
   /** Row 5: events are ordered by position, whatever their clocks showed. */
   @Test
-  void clocksOrderNothing() {
+  void ordersEventsByPositionRegardlessOfTimestamps() {
     append(3, "wanted");
     RecordedEvent late = log.get(0);
     log.set(0, new RecordedEvent(0, "s", 0, Long.MAX_VALUE, late.event()));
@@ -111,7 +111,7 @@ final class AllSubscriptionTest {
   }
 
   @Test
-  void farBehindItReadsHistoryAgain() {
+  void aLaggingSubscriptionReturnsToCatchUpMode() {
     var subscription = new AllSubscription(-1, EventFilter.ALL, 32);
     read(subscription, 10);
     append(AllSubscription.MAX_LIVE_LAG + 1, "other");
@@ -129,7 +129,7 @@ final class AllSubscriptionTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Tag("seeded")
-  void fromHistoryToLiveUnderLoad(long seed) {
+  void deliversEachEventOnceWhileCatchingUpUnderLoad(long seed) {
     var random = new SplittableRandom(seed);
     append(random.nextInt(300), "other");
     long after = random.nextInt(-1, log.size() + 1) - 1L;
