@@ -60,7 +60,7 @@ class BackupTest {
   }
 
   @Test
-  void goesOnWhereItEnded() throws IOException {
+  void anIncrementalBackupAddsOnlyNewEntries() throws IOException {
     assertThat(Backup.open(directory.resolve("none")).isEmpty()).isTrue();
     add(30, true);
     Backup first = Backup.open(directory);
@@ -76,7 +76,7 @@ class BackupTest {
   }
 
   @Test
-  void whatWasBrokenOffSaysSoAndGoesOnBehindTheLastPart() throws IOException {
+  void anInterruptedBackupIsIncompleteAndResumesAfterItsLastPart() throws IOException {
     add(30, false);
     Backup broken = Backup.open(directory);
     assertThat(broken.isComplete()).isFalse();
@@ -96,7 +96,7 @@ class BackupTest {
   @MethodSource("seeds")
   @Tag("seeded")
   @Tag("slow")
-  void eachFlippedBitAndEachTearIsFound(long seed) throws IOException {
+  void detectsFlippedBitsAndTruncatedParts(long seed) throws IOException {
     add(30, true);
 
     Random random = new Random(seed);
@@ -125,7 +125,7 @@ class BackupTest {
   }
 
   @Test
-  void partsThatDoNotBelongTogetherAreRefused() throws IOException {
+  void rejectsMissingPartsAndForeignFiles() throws IOException {
     add(30, true);
     Path second = directory.resolve("0000000002.part");
     byte[] sound = Files.readAllBytes(second);
@@ -141,7 +141,7 @@ class BackupTest {
   }
 
   @Test
-  void anotherFormatIsNamed() throws IOException {
+  void reportsAnUnsupportedFormatVersion() throws IOException {
     add(3, true);
     Path part = directory.resolve("0000000001.part");
     byte[] bytes = Files.readAllBytes(part);
@@ -153,7 +153,7 @@ class BackupTest {
 
   @Test
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX permissions")
-  void onlyItsOwnerReadsIt() throws IOException {
+  void backupFilesAreReadableOnlyByTheirOwner() throws IOException {
     directory = directory.resolve("new/backup");
     add(3, false);
     Files.writeString(directory.resolve(PartWriter.TEMPORARY), "left behind, for all to read");
