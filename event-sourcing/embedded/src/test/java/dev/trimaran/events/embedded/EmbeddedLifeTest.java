@@ -42,7 +42,7 @@ class EmbeddedLifeTest {
   }
 
   @Test
-  void eventsOutliveTheProcessThatWroteThem() throws Exception {
+  void eventsSurviveARestart() throws Exception {
     for (int run = 0; run < 3; run++) {
       try (var log = EmbeddedEvents.start(directory)) {
         assertThat(log.read(Read.stream("s-1")).events()).hasSize(run);
@@ -52,7 +52,7 @@ class EmbeddedLifeTest {
   }
 
   @Test
-  void aDirectoryHasOneOwner() throws Exception {
+  void rejectsADataDirectoryThatIsInUse() throws Exception {
     try (var log = EmbeddedEvents.start(directory)) {
       assertThatThrownBy(() -> EmbeddedEvents.start(directory))
           .isInstanceOf(IOException.class)
@@ -63,7 +63,7 @@ class EmbeddedLifeTest {
 
   @Test
   @Tag("slow")
-  void nothingRunsOnceItIsClosed() throws Exception {
+  void closeStopsAllThreadsAndRejectsAppends() throws Exception {
     Set<Thread> before = new HashSet<>(Thread.getAllStackTraces().keySet());
     var log = EmbeddedEvents.start(directory);
     log.append(one());
@@ -116,7 +116,7 @@ class EmbeddedLifeTest {
   }
 
   @Test
-  void anApplicationThatForgetsToCloseItEndsAllTheSame() throws Exception {
+  void startsOnlyDaemonThreads() throws Exception {
     Set<Thread> before = new HashSet<>(Thread.getAllStackTraces().keySet());
     try (var log = EmbeddedEvents.start(directory)) {
       log.append(one());

@@ -263,7 +263,7 @@ class ErasedDataIT {
   }
 
   @Test
-  void aNewHolderRemovesTheMessagesThatAreAlreadyStored() throws Exception {
+  void aNewLeaseHolderRemovesStoredErrorMessages() throws Exception {
     storeMessages();
     try (var db = database.getConnection()) {
       db.createStatement()

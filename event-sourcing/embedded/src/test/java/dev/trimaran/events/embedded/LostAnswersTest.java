@@ -169,7 +169,7 @@ class LostAnswersTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
-  void aDeletionThatIsSentAgainTakesNothingThatBeganAnewSince(int lost) {
+  void aRetriedDeletionDoesNotDeleteARecreatedStream(int lost) {
     ProposedEvent since = event();
     List<AppendResult> begun = new ArrayList<>();
     try (var other = connect(Await.TIMEOUT, () -> false)) {
@@ -190,7 +190,7 @@ class LostAnswersTest {
   @MethodSource("seeds")
   @Tag("seeded")
   @Tag("slow")
-  void whoeverDeletesIsToldOfItHoweverManyAnswersAreLost(long seed) {
+  void aDeletionReportsSuccessDespiteLostResponses(long seed) {
     var random = new SeededRandomness(seed);
     try (var log = connect(Await.TIMEOUT, () -> random.nextInt(2) == 0)) {
       for (long revision = 0; revision < 9; revision++) {
@@ -210,7 +210,7 @@ class LostAnswersTest {
   }
 
   @Test
-  void whatIsWrittenBeforeADeletionTakesEffectIsDeletedToo() {
+  void aDeletionIncludesEventsAppendedBeforeItTakesEffect() {
     try (var other = connect(Await.TIMEOUT, () -> false)) {
       other.append(append(ExpectedRevision.ANY, event()));
       Runnable faster = () -> other.append(append(ExpectedRevision.ANY, event()));
@@ -224,7 +224,7 @@ class LostAnswersTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
-  void aTruncationThatIsSentAgainTakesNothingThatCameSince(int lost) {
+  void aRetriedTruncationKeepsNewerEvents(int lost) {
     ProposedEvent since = event();
     try (var other = connect(Await.TIMEOUT, () -> false)) {
       other.append(append(ExpectedRevision.ANY, event(), event()));

@@ -46,7 +46,7 @@ class ProcessErasureIT {
   private final List<Input<Ordered>> inputs = new ArrayList<>();
 
   @Test
-  void inMemory() throws Exception {
+  void erasesAProcessFromTheInMemoryLog() throws Exception {
     var log = new MemoryEventLog();
     check(
         log,
@@ -57,7 +57,7 @@ class ProcessErasureIT {
   }
 
   @Test
-  void inTheFilesOfAStore(@TempDir Path directory) throws Exception {
+  void erasesAProcessFromTheFilesOfTheEmbeddedStore(@TempDir Path directory) throws Exception {
     try (var log = EmbeddedEvents.start(directory)) {
       check(
           log,
@@ -72,7 +72,7 @@ class ProcessErasureIT {
   }
 
   @Test
-  void inPostgres(@TempDir Path directory) throws Exception {
+  void erasesAProcessFromPostgres(@TempDir Path directory) throws Exception {
     try (var server = PostgresServer.start(directory, FreePorts.pick(), "fsync=off");
         var pool = new HikariDataSource()) {
       pool.setJdbcUrl(server.url());

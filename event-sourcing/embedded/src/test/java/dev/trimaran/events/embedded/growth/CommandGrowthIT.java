@@ -62,7 +62,7 @@ class CommandGrowthIT {
 
   @ParameterizedTest
   @EnumSource
-  void commandsWithoutAnIdWithANewIdAndWithTheOldestId(LogKind kind) throws Exception {
+  void commandCostIsIndependentOfHistoryWithOrWithoutAnId(LogKind kind) throws Exception {
     HistoryGrowth.of(
             "three commands",
             kind,
@@ -78,7 +78,7 @@ class CommandGrowthIT {
   }
 
   @Test
-  void commandsIncludingTheirSnapshots() throws Exception {
+  void commandCostIncludingSnapshotsIsIndependentOfHistory() throws Exception {
     HistoryGrowth.of(
             "300 commands with IDs",
             LogKind.MEMORY,
@@ -96,7 +96,7 @@ class CommandGrowthIT {
   }
 
   @Test
-  void rejectedCommand() throws Exception {
+  void theCostOfARejectedCommandIsIndependentOfHistory() throws Exception {
     assertSecondCallIsFlat(
         "a rejected command",
         store ->
@@ -105,22 +105,22 @@ class CommandGrowthIT {
   }
 
   @Test
-  void repeatedCommand() throws Exception {
+  void theCostOfARetriedCommandIsIndependentOfHistory() throws Exception {
     assertSecondCallIsFlat("a repeated command", store -> store.handle(STREAM, METER, 1, FIRST));
   }
 
   @Test
-  void commandWithoutEvents() throws Exception {
+  void theCostOfACommandWithoutEventsIsIndependentOfHistory() throws Exception {
     assertSecondCallIsFlat("a command without events", store -> store.handle(STREAM, METER, 0));
   }
 
   @Test
-  void readOfTheState() throws Exception {
+  void theCostOfReadingTheStateIsIndependentOfHistory() throws Exception {
     assertSecondCallIsFlat("a read of the state", store -> store.state(STREAM, METER));
   }
 
   @Test
-  void streamWithTwoDataSubjects() throws Exception {
+  void commandCostWithTwoDataSubjectsIsIndependentOfHistory() throws Exception {
     assertSecondCallIsFlat(
         "a command with two data subjects",
         store -> {
@@ -145,7 +145,7 @@ class CommandGrowthIT {
   }
 
   @Test
-  void workOfPostgresInATransaction() throws Exception {
+  void postgresWorkInATransactionIsIndependentOfHistory() throws Exception {
     Work small = workAfter(500);
     Work large = workAfter(5000);
     System.out.printf(

@@ -53,7 +53,7 @@ final class ProjectionGrowthIT {
 
   @ParameterizedTest
   @EnumSource
-  void costsFollowTheOpenWork(LogKind kind) throws Exception {
+  void restartsAndRetriesDoNotRepeatedlyScanTheHistory(LogKind kind) throws Exception {
     Costs small = measure(kind, N);
     Costs large = measure(kind, 10 * N);
 

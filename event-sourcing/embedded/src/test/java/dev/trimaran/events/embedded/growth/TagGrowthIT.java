@@ -65,7 +65,7 @@ class TagGrowthIT {
 
   @ParameterizedTest
   @EnumSource
-  void startsAndDecisions(LogKind kind) throws Exception {
+  void startupAndDecisionCostsAreIndependentOfHistory(LogKind kind) throws Exception {
     List<Cost> starts = new ArrayList<>();
     List<Cost> lateStarts = new ArrayList<>();
     HistoryGrowth.of(
@@ -93,7 +93,7 @@ class TagGrowthIT {
   }
 
   @Test
-  void theDatabasesWorkInTransactionsWithAPoolOfOne() throws Exception {
+  void rowsScannedWithASingleConnectionAreIndependentOfHistory() throws Exception {
     long small = rowsAfterARestart(N);
     long large = rowsAfterARestart(10 * N);
     System.out.printf(

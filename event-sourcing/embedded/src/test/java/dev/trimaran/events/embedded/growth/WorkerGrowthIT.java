@@ -59,7 +59,7 @@ class WorkerGrowthIT {
 
   @ParameterizedTest
   @EnumSource
-  void restartWithAnOldDeadlineAndAnOldStuckProcess(LogKind kind) throws Exception {
+  void restartCostIsIndependentOfHistoryDespiteOldPendingWork(LogKind kind) throws Exception {
     HistoryGrowth.of(
             "a restart of a process manager",
             kind,
@@ -75,7 +75,7 @@ class WorkerGrowthIT {
 
   @ParameterizedTest
   @EnumSource
-  void standbyTakesOverAfterACrash(LogKind kind) throws Exception {
+  void failoverCostIsIndependentOfHistory(LogKind kind) throws Exception {
     HistoryGrowth.of(
             "a failover of a process manager",
             kind,
@@ -100,7 +100,7 @@ class WorkerGrowthIT {
 
   @ParameterizedTest
   @EnumSource
-  void retryingProcessesOneByOne(LogKind kind) throws Exception {
+  void retryingProcessesOneByOneReadsTheLogOnce(LogKind kind) throws Exception {
     assertOnePass(
         HistoryGrowth.of(
             "retrying 8 processes",
@@ -124,7 +124,7 @@ class WorkerGrowthIT {
 
   @ParameterizedTest
   @EnumSource
-  void skippingTheEventsOfAHandler(LogKind kind) throws Exception {
+  void skippingStuckEventsReadsTheLogOnce(LogKind kind) throws Exception {
     assertOnePass(
         HistoryGrowth.of(
             "skipping in 8 streams",
