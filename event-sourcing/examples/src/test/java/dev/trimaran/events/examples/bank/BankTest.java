@@ -53,21 +53,21 @@ class BankTest {
   // ---- the rules, without a store
 
   @Test
-  void onlyWhatIsThereCanBeTakenOut() {
+  void rejectsOverdraftsAndUnknownAccounts() {
     ada.when(new Withdraw(100)).then(new Withdrawn(100)).thenState(new Active("ada", 0));
     ada.when(new Withdraw(101)).thenRefused("insufficient funds: the balance is 100 cents");
     DeciderFixture.of(Account.DECIDER).when(new Deposit(1)).thenRefused("no such account");
   }
 
   @Test
-  void alsoByTwoAtTheSameTime() {
+  void concurrentWithdrawalsCannotOverdrawAnAccount() {
     ada.whenConcurrently(new Withdraw(60), new Withdraw(60))
         .then(new Withdrawn(60))
         .thenSecondRefused("insufficient funds: the balance is 40 cents");
   }
 
   @Test
-  void aTransferReachesTheOtherAccountOrComesBack() {
+  void aTransferIsCreditedOrRefunded() {
     var sent = new Happened<AccountEvent>(new TransferSent("t1", "account-a", "account-b", 5));
     var receive = new Receive("t1", "account-a", 5);
     var transfer = DeciderFixture.of(Transfers.DECIDER);
@@ -82,7 +82,7 @@ class BankTest {
   // ---- with a store
 
   @Test
-  void moneyIsNeitherLostNorMade() throws Exception {
+  void transfersPreserveTheTotalBalance() throws Exception {
     store.handle("account-a", Account.DECIDER, new Open("ada"));
     store.handle("account-a", Account.DECIDER, new Deposit(100));
     store.handle("account-b", Account.DECIDER, new Open("bob"));
@@ -106,7 +106,7 @@ class BankTest {
   }
 
   @Test
-  void aBusyAccountIsNotReadFromItsFirstDay() {
+  void storesSnapshotsOfAnAccountWithManyEvents() {
     store.handle("account-a", Account.DECIDER, new Open("ada"));
     for (int day = 0; day < 250; day++) {
       store.handle("account-a", Account.DECIDER, new Deposit(1));
@@ -117,7 +117,7 @@ class BankTest {
   }
 
   @Test
-  void customersReadTheirStatementsInATable(@TempDir Path directory) throws Exception {
+  void projectsStatementsIntoATable(@TempDir Path directory) throws Exception {
     store.handle("account-a", Account.DECIDER, new Open("ada"));
     store.handle("account-a", Account.DECIDER, new Deposit(100));
     long position = store.handle("account-a", Account.DECIDER, new Withdraw(30)).position();
@@ -144,7 +144,7 @@ class BankTest {
   // ---- for as long as the bank exists
 
   @Test
-  void whatWasEverWrittenCanBeRead() {
+  void allStoredEventVersionsRemainReadable() {
     GoldenEvents.in(Path.of("src/test/resources/events/bank"), EVENTS)
         .check(
             new Opened("ada"),

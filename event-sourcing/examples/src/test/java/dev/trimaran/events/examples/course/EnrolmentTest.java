@@ -27,7 +27,7 @@ class EnrolmentTest {
   }
 
   @Test
-  void theRulesAlone() {
+  void theDeciderEnforcesSeatAndCourseLimits() {
     var wish = new Enrolment("chess", "ada");
     var chess = DeciderFixture.of(wish.decider()).given(new Announced("chess", 1));
     chess.when(wish).then(new Enrolled("chess", "ada"));
@@ -40,7 +40,7 @@ class EnrolmentTest {
   }
 
   @Test
-  void aStudentCannotSlipIntoTooManyCoursesAtOnce() throws Exception {
+  void concurrentEnrollmentsRespectAStudentsCourseLimit() throws Exception {
     List<Enrolment> wishes = new ArrayList<>();
     for (int course = 0; course < 10; course++) {
       announce("c" + course, 5);
@@ -50,7 +50,7 @@ class EnrolmentTest {
   }
 
   @Test
-  void tenStudentsGetFiveSeats() throws Exception {
+  void concurrentEnrollmentsDoNotOverbookACourse() throws Exception {
     announce("chess", 5);
     List<Enrolment> wishes = new ArrayList<>();
     for (int student = 0; student < 10; student++) {

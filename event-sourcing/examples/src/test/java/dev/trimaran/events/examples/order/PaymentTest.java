@@ -33,7 +33,7 @@ class PaymentTest {
   }
 
   @Test
-  void whoDoesNotPayIsRemindedOnceAndThenGivenUp() throws Exception {
+  void anUnpaidOrderGetsOneReminderAndIsThenCanceled() throws Exception {
     store.handle("order-1", Order.DECIDER, new Place("1", 500));
     pass(Duration.ofDays(2));
     assertThat(store.read("order-1")).containsExactly(new Placed("1", 500));
@@ -45,7 +45,7 @@ class PaymentTest {
   }
 
   @Test
-  void whoPaysHearsNothingMore() throws Exception {
+  void aPaidOrderGetsNoReminder() throws Exception {
     store.handle("order-1", Order.DECIDER, new Place("1", 500));
     pass(Duration.ofDays(1));
     store.handle("order-1", Order.DECIDER, new Pay("1"));
