@@ -67,7 +67,7 @@ class EventNodeOnFilesTest {
 
   @Test
   @Tag("slow")
-  void theLargestEventsGoThroughAFollower() throws IOException {
+  void appendsEventsOfTheMaximumSizeThroughAFollower() throws IOException {
     NodeId one = new NodeId(1);
     NodeId two = new NodeId(2);
     var members = NodeOnFiles.addresses(one, two);
@@ -93,7 +93,7 @@ class EventNodeOnFilesTest {
 
   @Test
   @Tag("slow")
-  void moreThanTheLargestIsRefusedAndTheSmallestComeByTheHundredThousand() throws IOException {
+  void enforcesSizeLimitsAndReplaysABatchOfTheMaximumCount() throws IOException {
     NodeId one = new NodeId(1);
     int many = EventLimits.DEFAULTS.appendEvents();
     try (NodeOnFiles running = start(one, NodeOnFiles.addresses(one))) {

@@ -90,7 +90,7 @@ class IndexRepairTest {
   }
 
   @Test
-  void aSegmentThatRotsIsMadeAgainWhileTheNodeRuns() throws Exception {
+  void rebuildsACorruptSegmentWhileTheNodeRuns() throws Exception {
     try (var running = NodeOnFiles.start(directory, config(new NodeId(1)))) {
       EventNode node = running.node();
       write(node);

@@ -36,7 +36,7 @@ final class StoppedWithinBatchTest {
   @TempDir private Path directory;
 
   @Test
-  void whoeverWaitsForTheBatchGoesOnWhenTheNodeStops() throws IOException {
+  void shutdownReleasesThreadsThatWaitForABatch() throws IOException {
 
     var restless = new ScavengeConfig(0, Duration.ofMillis(1), "");
     EventNodeConfig config = EventNodeConfig.of(RaftNodeConfig.of(NODE, 9, Set.of(NODE)));

@@ -34,7 +34,7 @@ final class RequiredRightTest {
   }
 
   @Test
-  void eachStreamIsAskedForOnce() {
+  void requiresOnePermissionPerStream() {
     assertThat(
             of(
                 AppendRecordsRequest.newBuilder()
@@ -59,7 +59,7 @@ final class RequiredRightTest {
   }
 
   @Test
-  void manyStreamsTakeNoLongerThanEachByItself() {
+  void collectsPermissionsForManyStreamsInLinearTime() {
     Growth.assertLinear(STREAMS, this::checkPermissions);
   }
 

@@ -65,7 +65,7 @@ final class AppendRecordsTest {
   }
 
   @Test
-  void eachCheckThatFailsIsTold() throws IOException {
+  void reportsEveryFailedCheck() throws IOException {
     fixture.append(fixture.records("a", "a", "soft"));
     deleteSoftly("soft");
     fixture.tombstone("dead");
@@ -111,7 +111,7 @@ final class AppendRecordsTest {
   }
 
   @Test
-  void aStreamThatEndedIsNotWrittenWhateverIsChecked() throws IOException {
+  void rejectsAnAppendToATombstonedStreamRegardlessOfChecks() throws IOException {
     fixture.tombstone("dead");
     for (var request :
         List.of(
@@ -177,7 +177,7 @@ final class AppendRecordsTest {
   }
 
   @Test
-  void whatARecordMustNotBe() throws IOException {
+  void rejectsInvalidRecords() throws IOException {
     AppendRecord good = fixture.record("a");
     Value infinite = Value.newBuilder().setNumberValue(Double.POSITIVE_INFINITY).build();
     List<AppendRecord> bad =

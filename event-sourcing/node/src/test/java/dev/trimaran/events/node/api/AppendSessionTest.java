@@ -52,7 +52,7 @@ final class AppendSessionTest {
   }
 
   @Test
-  void aSessionThatIsSentAgainIsToldTheSame() throws IOException {
+  void aRetriedSessionReturnsTheOriginalResult() throws IOException {
     AppendRequest[] requests = {fixture.request("a", 2), fixture.request("b", 1)};
     assertThat(fixture.session(requests).next()).isEqualTo(fixture.session(requests).next());
     assertThat(fixture.all()).hasSize(3);
@@ -74,7 +74,7 @@ final class AppendSessionTest {
 
   @Test
   @Tag("slow")
-  void whatASessionMustNotBe() throws IOException {
+  void rejectsInvalidSessions() throws IOException {
     fixture.tombstone("dead");
     assertThat(fixture.session().failureCode()).isEqualTo(Code.FAILED_PRECONDITION);
     assertThat(fixture.session(fixture.request("a", 0)).failureCode())
@@ -107,7 +107,7 @@ final class AppendSessionTest {
 
   @Test
   @Tag("slow")
-  void sizesAreBounded() throws IOException {
+  void rejectsOversizedRecordsAndSessions() throws IOException {
     var large =
         fixture.record("a").toBuilder().setData(ByteString.copyFrom(new byte[(1 << 20) + 1]));
     AppendRecordSizeExceededErrorDetails record =

@@ -56,7 +56,7 @@ final class AppendsInFlightTest {
 
   @Test
   @Tag("slow")
-  void anEarlierDeadlineTakesTheTimerAndALaterOneNeedsNone() throws InterruptedException {
+  void theTimerFiresForTheEarliestDeadlineFirst() throws InterruptedException {
     OpenAppend early = within(50);
     OpenAppend late = within(2_000);
     OpenAppend later = within(600_000);
@@ -74,7 +74,7 @@ final class AppendsInFlightTest {
   /** Else the timer would keep the call in memory until then. */
   @Test
   @Tag("slow")
-  void ofACallThatIsOverNoDeadlineIsTold() throws InterruptedException {
+  void aCanceledTimerDoesNotFire() throws InterruptedException {
     appends.add(within(2_000));
     appends.cancelTimer();
     assertThat(received.poll(2_500, TimeUnit.MILLISECONDS)).isNull();

@@ -224,7 +224,7 @@ class BackupServiceTest {
   }
 
   @Test
-  void whatAScavengeTakesDuringABackupIsMissedByNobody() throws Exception {
+  void aBackupStaysConsistentDuringAScavenge() throws Exception {
     Path backup = directory.resolve("backup");
     Path home = directory.resolve("new");
     List<String> expected;
@@ -256,7 +256,7 @@ class BackupServiceTest {
   }
 
   @Test
-  void aGroupOfConsumersGoesOnInARestoredStore() throws Exception {
+  void aConsumerGroupResumesInARestoredStore() throws Exception {
     Path backup = directory.resolve("backup");
     Path home = directory.resolve("new");
     try (GroupClients groups = new GroupClients(directory.resolve("old"))) {
@@ -277,7 +277,7 @@ class BackupServiceTest {
   }
 
   @Test
-  void anotherLogUnderTheSameNameIsNotTakenForTheSame() throws Exception {
+  void rejectsAnIncrementalBackupFromADifferentStore() throws Exception {
     Path backup = directory.resolve("backup");
     try (ApiFixture store = new ApiFixture(directory.resolve("first"))) {
       assertThat(backUp(store, backup)).as("nothing to back up").isZero();

@@ -106,7 +106,7 @@ final class BatchAppendTest {
   }
 
   @Test
-  void appendsInPartsAreToldApartByTheirCorrelation() throws IOException {
+  void separatesInterleavedAppendsByCorrelationId() throws IOException {
     StreamObserver<BatchAppendReq> call = call();
     BatchAppendReq.Options none = options("b").setNoStream(Empty.newBuilder()).build();
     call.onNext(part(1, 2).setOptions(ANY).build());
@@ -147,7 +147,7 @@ final class BatchAppendTest {
   }
 
   @Test
-  void whatIsWrittenAgainIsToldItsFirstRevision() {
+  void aRetriedAppendReturnsTheOriginalResult() {
     StreamObserver<BatchAppendReq> call = call();
     BatchAppendReq append = whole(1, ANY, 3);
     call.onNext(append);
@@ -157,7 +157,7 @@ final class BatchAppendTest {
   }
 
   @Test
-  void noEventsOnlyCheckTheStream() {
+  void anEmptyAppendOnlyChecksTheRevision() {
     StreamObserver<BatchAppendReq> call = call();
     call.onNext(whole(1, options("a").setNoStream(Empty.newBuilder()).build(), 0));
     BatchAppendResp answer = answers.next();
@@ -166,8 +166,7 @@ final class BatchAppendTest {
   }
 
   @Test
-  void anotherRevisionThanExpectedIsAnErrorOfThatAppendOnly()
-      throws InvalidProtocolBufferException {
+  void aRevisionConflictFailsTheAppendButNotTheCall() throws InvalidProtocolBufferException {
     StreamObserver<BatchAppendReq> call = call();
     BatchAppendReq.Options exactly = options("a").setStreamPosition(4).build();
     call.onNext(whole(1, exactly, 1));
@@ -185,7 +184,7 @@ final class BatchAppendTest {
   }
 
   @Test
-  void aStreamThatEndedTakesNoMore() throws InvalidProtocolBufferException {
+  void rejectsAnAppendToATombstonedStream() throws InvalidProtocolBufferException {
     var options =
         TombstoneReq.Options.newBuilder()
             .setStreamIdentifier(ANY.getStreamIdentifier())
@@ -202,7 +201,7 @@ final class BatchAppendTest {
   }
 
   @Test
-  void whatIsWrongWithOneAppendIsToldAtItsEnd() throws InvalidProtocolBufferException {
+  void reportsAnInvalidAppendAfterItsFinalPart() throws InvalidProtocolBufferException {
     StreamObserver<BatchAppendReq> call = call();
     call.onNext(part(1, 0).setOptions(ANY).addProposedMessages(message(10)).build());
     BatchAppendReq.ProposedMessage typeless =
@@ -246,7 +245,7 @@ final class BatchAppendTest {
   }
 
   @Test
-  void whatWasRefusedTakesNoRoomFromOthers() {
+  void aRejectedAppendDoesNotCountTowardTheSizeLimit() {
     StreamObserver<BatchAppendReq> call = call();
     call.onNext(
         part(1, 0)
@@ -268,7 +267,7 @@ final class BatchAppendTest {
   }
 
   @Test
-  void noMoreThanSomeAppendsMayBeUnfinished() {
+  void limitsTheNumberOfUnfinishedAppends() {
     StreamObserver<BatchAppendReq> call = call();
     for (int i = 0; i <= BatchAppendCall.MAX_UNFINISHED_APPENDS; i++) {
       call.onNext(part(i, 0).setOptions(ANY).build());
@@ -277,7 +276,7 @@ final class BatchAppendTest {
   }
 
   @Test
-  void aDeadlineThatIsOverIsATimeout() throws IOException {
+  void anAppendWithAnExpiredDeadlineTimesOut() throws IOException {
     StreamObserver<BatchAppendReq> call = call();
     call.onNext(whole(1, ANY.toBuilder().setDeadline(Duration.getDefaultInstance()).build(), 1));
     var past = Timestamp.newBuilder().setSeconds(1);
@@ -292,7 +291,7 @@ final class BatchAppendTest {
 
   @Test
   @Tag("slow")
-  void writesThatTakeTooLongAreTimeoutsInTheOrderOfTheirDeadlines() {
+  void slowWritesTimeOutInDeadlineOrder() {
     Queue<CompletableFuture<CommandResult>> writes = new ConcurrentLinkedQueue<>();
     fixture.writing(unused ->
         command -> {
@@ -327,7 +326,7 @@ final class BatchAppendTest {
   }
 
   @Test
-  void aBusyNodeRefusesTheAppendANodeWithoutLeaderTheCall() {
+  void overloadFailsOneAppendButAMissingLeaderFailsTheCall() {
     StreamObserver<BatchAppendReq> call = call();
     failing(RaftException.Reason.OVERLOADED);
     call.onNext(whole(1, ANY, 1));
@@ -341,7 +340,7 @@ final class BatchAppendTest {
 
   /** Nothing else that a client of this call reads has room for the reason. */
   @Test
-  void aNodeWithAFullDiskEndsTheCallAndSaysWhy() {
+  void aFullDiskFailsTheCallWithTheReason() {
     failing(RaftException.Reason.DISK_FULL);
     call().onNext(whole(1, ANY, 1));
     Status status = answers.failure().getStatus();
@@ -355,7 +354,7 @@ final class BatchAppendTest {
   }
 
   @Test
-  void aNodeThatLeadsNoMoreEndsTheCallOfWhoWantsTheLeader() {
+  void losingLeadershipFailsOnlyCallsThatRequireTheLeader() {
     var headers = new Metadata();
     headers.put(Metadata.Key.of("requires-leader", Metadata.ASCII_STRING_MARSHALLER), "true");
     StreamObserver<BatchAppendReq> strict =

@@ -85,7 +85,7 @@ final class ClientHabitsTest {
   }
 
   @Test
-  void aDeleteSaysInWordsWhatIsWrong() {
+  void aFailedDeleteHasADescriptiveMessage() {
     String conflict = "wrong-expected-version";
     for (DeleteReq.Options.Builder any :
         List.of(options("never").setAny(EMPTY), options("never").setNoStream(EMPTY))) {
@@ -127,7 +127,7 @@ final class ClientHabitsTest {
   }
 
   @Test
-  void aDeletedStreamIsNotOneThatExists() throws InvalidProtocolBufferException {
+  void aDeletedStreamFailsAStreamExistsCheck() throws InvalidProtocolBufferException {
     groups.append("s", 2);
     assertThat(streams.delete(delete(options("s").setAny(EMPTY))).hasPosition()).isTrue();
     var appended = new Answers<dev.trimaran.events.client.streams.AppendResp>();
@@ -170,7 +170,7 @@ final class ClientHabitsTest {
   }
 
   @Test
-  void idsAreWrittenWithDashesAndWithout() throws IOException {
+  void acceptsUuidsWithAndWithoutDashes() throws IOException {
     var any =
         BatchAppendReq.Options.newBuilder()
             .setStreamIdentifier(GroupClients.stream("s"))
@@ -188,7 +188,7 @@ final class ClientHabitsTest {
   }
 
   @Test
-  void anotherNodeLeadsInTheWordsThatPythonKnows() {
+  void theNotLeaderErrorHasTheTextThatThePythonClientExpects() {
     node.leads = false;
     var headers = new Metadata();
     headers.put(Metadata.Key.of("requires-leader", Metadata.ASCII_STRING_MARSHALLER), "true");
@@ -205,7 +205,7 @@ final class ClientHabitsTest {
   }
 
   @Test
-  void groupsTakeTheBoundsThatUsersGive() {
+  void groupsAcceptUnusualLimitsButRejectAnOversizedReadBatch() {
     groups.create(
         "s",
         GroupClients.settings()
@@ -232,7 +232,7 @@ final class ClientHabitsTest {
   }
 
   @Test
-  void aStreamWithoutGroupsHasNoListOfThem() {
+  void listingAStreamWithoutGroupsReturnsNotFound() {
     var none =
         ListReq.Options.newBuilder()
             .setListForStream(

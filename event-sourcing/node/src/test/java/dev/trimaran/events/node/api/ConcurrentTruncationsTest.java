@@ -87,13 +87,13 @@ final class ConcurrentTruncationsTest extends GroupsCase {
   }
 
   @Test
-  void whatARivalTookAwayStaysAway() throws IOException {
+  void doesNotUndoALargerConcurrentTruncation() throws IOException {
     truncate(2, () -> describe("{\"$tb\":8}"));
     assertThat(first()).isEqualTo(8);
   }
 
   @Test
-  void theOneThatTakesMoreGoesOnOverItsRival() throws IOException {
+  void overridesASmallerConcurrentTruncation() throws IOException {
     truncate(8, () -> describe("{\"$tb\":2}"));
     assertThat(first()).isEqualTo(8);
   }

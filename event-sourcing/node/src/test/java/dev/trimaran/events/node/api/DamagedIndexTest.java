@@ -25,7 +25,7 @@ final class DamagedIndexTest {
   @TempDir private Path directory;
 
   @Test
-  void whoReadsWhatIsMadeAgainIsToldToComeAgain() throws IOException {
+  void aReadOfAMissingIndexFileReturnsUnavailable() throws IOException {
     try (GroupClients clients = new GroupClients(directory)) {
       clients.append("s", SEGMENTS * 256 + 1);
       var segments = clients.node.node().index();

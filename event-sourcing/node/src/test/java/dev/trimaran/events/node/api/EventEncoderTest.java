@@ -71,7 +71,7 @@ class EventEncoderTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   @Tag("seeded")
-  void eventsAndLinksAreReadAsProtobufWouldHaveWrittenThem(boolean structured) {
+  void encodesEventsAndLinksCompatiblyWithProtobuf(boolean structured) {
     Seeds.forEach(1, seed -> compare(seed, structured));
   }
 
@@ -101,7 +101,7 @@ class EventEncoderTest {
   }
 
   @Test
-  void aPackBeginsWithItsMarkAndHoldsAllMessages() throws Exception {
+  void aPackedReplyContainsItsMarkerFollowedByAllMessages() throws Exception {
     var buffer = new ReplyBuffer(new PackMark(5, 6));
     assertThat(buffer.isEmpty()).isTrue();
     ReadResp first = ReadResp.newBuilder().setLastStreamPosition(300).build();

@@ -25,7 +25,7 @@ final class ExpressionsTest {
   }
 
   @Test
-  void expressionsAreFoundAnywhereUnlessAnchored() {
+  void expressionsMatchAnywhereUnlessAnchored() {
     assertThat(Expressions.filter(EventFilter.Subject.TYPE, "^[^$].*").matches(event("s", "$x")))
         .isFalse();
     assertThat(
@@ -34,13 +34,13 @@ final class ExpressionsTest {
   }
 
   @Test
-  void noExpressionHangsANode() {
+  void avoidsCatastrophicBacktracking() {
     EventFilter evil = Expressions.filter(EventFilter.Subject.STREAM, "(a+)+$");
     assertThat(evil.matches(event("a".repeat(50_000) + "!", "x"))).isFalse();
   }
 
   @Test
-  void whatIsNoExpressionIsRefusedWithTheReason() {
+  void rejectsAnInvalidExpressionWithTheReason() {
     assertThatThrownBy(() -> Expressions.filter(EventFilter.Subject.TYPE, "(a"))
         .isInstanceOf(StatusRuntimeException.class)
         .hasMessageContaining("(a");

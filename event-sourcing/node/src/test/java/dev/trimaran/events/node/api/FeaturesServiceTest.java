@@ -18,7 +18,7 @@ class FeaturesServiceTest {
   @TempDir private Path directory = Path.of("");
 
   @Test
-  void onlyWhatIsServedIsPromised() throws IOException {
+  void advertisesOnlyImplementedServices() throws IOException {
     try (ApiFixture node = new ApiFixture(directory)) {
       List<String> services =
           ServerFeaturesGrpc.newBlockingStub(node.channel)

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 final class GroupRestartTest extends GroupsCase {
 
   @Test
-  void aGroupThatIsMadeAnewParksWhatTheOneBeforeHadParked() {
+  void aRecreatedGroupCanParkTheSameEventAgain() {
     groups.append("s", 1);
     for (int life = 0; life < 3; life++) {
       groups.create("s", GroupClients.settings());
@@ -33,7 +33,7 @@ final class GroupRestartTest extends GroupsCase {
   }
 
   @Test
-  void aChangeWhoseFateWasNotKnownIsFoundInTheLog() {
+  void recoversAGroupFromTheLogAfterItsCreationTimesOut() {
     groups.append("s", 1);
     groups.append("t", 1);
     groups.node.writing(writer ->
@@ -69,7 +69,7 @@ final class GroupRestartTest extends GroupsCase {
   }
 
   @Test
-  void whatBeginsAnewWaitsForTheLastCheckpointBefore() {
+  void aRestartWaitsForThePendingCheckpoint() {
     groups.append("s", 3);
     CompletableFuture<Void> asked = new CompletableFuture<>();
     delayCheckpoints(asked, new CompletableFuture<>());
@@ -82,7 +82,7 @@ final class GroupRestartTest extends GroupsCase {
   }
 
   @Test
-  void theLastCheckpointOfADeletedGroupIsNotThatOfTheNext() {
+  void aRecreatedGroupIgnoresALateCheckpointOfTheDeletedGroup() {
     groups.append("s", 2);
     CompletableFuture<Void> asked = new CompletableFuture<>();
     CompletableFuture<Void> written = new CompletableFuture<>();

@@ -19,7 +19,7 @@ final class GroupRetriesTest {
   private static final int MESSAGES = 300;
 
   @Test
-  void theHighestAreRememberedAndTheRestBeginsAnew(@TempDir Path directory) throws IOException {
+  void aFullCheckpointKeepsOnlyTheHighestRetryCounts(@TempDir Path directory) throws IOException {
     var small = new EventLimits(2_000, 1 << 20, 10_000, 64 << 10, 8, 100_000);
     var node = new ApiFixture(directory, ScavengeConfig.DEFAULT, small);
     try (GroupClients groups = new GroupClients(node)) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 final class GroupsServiceTest extends GroupsCase {
 
   @Test
-  void eventsAreToldAndAcknowledgedInHistoryAndLive() {
+  void deliversExistingAndLiveEventsUntilTheyAreAcknowledged() {
     groups.append("s", 3);
     groups.create("s", GroupClients.settings());
     GroupClients.Consumer consumer = groups.connect("s", 2);
@@ -47,7 +47,7 @@ final class GroupsServiceTest extends GroupsCase {
   }
 
   @Test
-  void aLeaderThatLosesLeadershipEndsCallsAndGoesOnWithRetryCounts() {
+  void losingLeadershipClosesCallsAndPreservesRetryCounts() {
     groups.append("s", 4);
     groups.create("s", GroupClients.settings());
     GroupClients.Consumer consumer = groups.connect("s", 10);
@@ -113,7 +113,7 @@ final class GroupsServiceTest extends GroupsCase {
   }
 
   @Test
-  void triesRunOutAndTheMessageIsParked() {
+  void parksAMessageAfterTheMaximumRetries() {
     groups.append("s", 1);
     groups.create("s", GroupClients.settings());
     GroupClients.Consumer consumer = groups.connect("s", 10);
@@ -126,7 +126,7 @@ final class GroupsServiceTest extends GroupsCase {
   }
 
   @Test
-  void aTimeoutTellsAnother() {
+  void redeliversAMessageAfterATimeout() {
     groups.append("s", 1);
     groups.create("s", GroupClients.settings().setMessageTimeoutMs(100));
     GroupClients.Consumer sleepy = groups.connect("s", 1);
@@ -139,7 +139,7 @@ final class GroupsServiceTest extends GroupsCase {
   }
 
   @Test
-  void allWithAFilterAndNothingOfItsOwn() {
+  void aGroupOnTheAllStreamAppliesItsFilter() {
     groups.append("other", 5);
     groups.append("wanted-1", 2);
     groups.calls.create(
@@ -205,7 +205,7 @@ final class GroupsServiceTest extends GroupsCase {
   }
 
   @Test
-  void ofWhatIsHiddenInItsStreamThereIsOnlyTheLink() {
+  void deliversOnlyTheLinkToAHiddenEvent() {
     groups.append("order-1", 2);
     groups.append("$$order-1", 1, "", "{\"$maxCount\":1}");
     groups.create("$ce-order", GroupClients.settings().setResolveLinks(true));
@@ -217,7 +217,7 @@ final class GroupsServiceTest extends GroupsCase {
   }
 
   @Test
-  void aLinkThatIsNotFollowedCanBeParkedAndReplayed() {
+  void anUnresolvedLinkCanBeParkedAndReplayed() {
     groups.append("order-1", 2);
     groups.create("$ce-order", GroupClients.settings());
     GroupClients.Consumer consumer = groups.connect("$ce-order", 10);
@@ -230,7 +230,7 @@ final class GroupsServiceTest extends GroupsCase {
   }
 
   @Test
-  void aLinkIsNotFollowedToWhatTheConsumerMayNotSee() {
+  void doesNotResolveALinkWithoutReadPermission() {
     groups.append("order-1", 1);
     groups.append("order-2", 1);
     groups.create("$ce-order", GroupClients.settings().setResolveLinks(true));
@@ -245,7 +245,7 @@ final class GroupsServiceTest extends GroupsCase {
   }
 
   @Test
-  void aConsumerWhoseCallFailedIsToldOfNothingMore() {
+  void removesAConsumerWhoseCallFailed() {
     groups.append("order-1", 1);
     groups.create("$ce-order", GroupClients.settings().setResolveLinks(true));
     groups.node.readRight =
@@ -259,7 +259,7 @@ final class GroupsServiceTest extends GroupsCase {
   }
 
   @Test
-  void whatIsNotThereAndWhatIsAlready() {
+  void reportsMissingDuplicateFullAndInvalidGroups() {
     groups.append("s", 1);
     assertThat(GroupClients.kind(groups.new Consumer("s", 1).answers.failure()))
         .isEqualTo("persistent-subscription-does-not-exist");
@@ -277,7 +277,7 @@ final class GroupsServiceTest extends GroupsCase {
   }
 
   @Test
-  void updatesAndDeletionsEndCalls() {
+  void updatingOrDeletingAGroupDisconnectsItsConsumers() {
     groups.append("s", 2);
     groups.create("s", GroupClients.settings());
     GroupClients.Consumer consumer = groups.connect("s", 1);
@@ -306,7 +306,7 @@ final class GroupsServiceTest extends GroupsCase {
   }
 
   @Test
-  void parkedMessagesAreForgottenForGood() {
+  void truncatingParkedMessagesIsPermanent() {
     groups.append("s", 3);
     groups.create("s", GroupClients.settings());
     GroupClients.Consumer consumer = groups.connect("s", 3);
@@ -328,7 +328,7 @@ final class GroupsServiceTest extends GroupsCase {
   }
 
   @Test
-  void theSubsystemRestarts() {
+  void aSubsystemRestartDisconnectsConsumersAndRedelivers() {
     groups.append("s", 1);
     groups.create("s", GroupClients.settings());
     GroupClients.Consumer consumer = groups.connect("s", 1);

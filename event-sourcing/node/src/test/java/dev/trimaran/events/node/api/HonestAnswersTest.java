@@ -134,7 +134,7 @@ final class HonestAnswersTest {
   }
 
   @Test
-  void nobodyWaitsForAStreamThatNeverGetsEvents() {
+  void rejectsSubscriptionsToUnsupportedSystemStreams() {
     for (String name : List.of("$bc-7", "$category-order")) {
       assertThat(subscribe(stream(name, 0)).failureCode()).isEqualTo(Status.Code.UNIMPLEMENTED);
       assertThatThrownBy(() -> groups.create(name, GroupClients.settings()))
@@ -192,7 +192,7 @@ final class HonestAnswersTest {
   }
 
   @Test
-  void aChangeOfLeaderIsNoFailureOfTheGroup() {
+  void creatingAGroupDuringALeaderChangeReturnsUnavailable() {
     groups.node.writing(unused ->
         command ->
             CompletableFuture.failedFuture(

@@ -77,7 +77,7 @@ final class IdempotentAppendTest {
   }
 
   @Test
-  void whatSaysItsRevisionIsToldItsFirstResult() {
+  void recognizesARetryByItsRevisionOutsideTheDeduplicationWindow() {
     List<StreamAppend> writes = new ArrayList<>();
     writes.add(write("a", ExpectedRevision.NO_STREAM, 1, 2));
     writes.add(write("a", ExpectedRevision.exactly(1), 3));
@@ -95,7 +95,7 @@ final class IdempotentAppendTest {
 
   @Test
   @Tag("slow")
-  void whatIsNotTheSameIsRefused() {
+  void rejectsARetryWithDifferentEvents() {
     append(write("a", ExpectedRevision.NO_STREAM, 1, 2));
     append(write("b", ExpectedRevision.NO_STREAM, 3));
     forgetIds();

@@ -131,7 +131,7 @@ final class IndexedNamesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"$ce-order", "$et-happened", "$streams", "$idx-all", "$idx-ce-a", "$idx-et-a"})
-  void nobodyWritesToThem(String name) throws IOException {
+  void rejectsWritesToIndexStreams(String name) throws IOException {
     assertDenied(append(name), name);
     BatchAppendResp batch = batch(name);
     assertThat(batch.getError().getCode()).isEqualTo(Code.PERMISSION_DENIED);
@@ -150,7 +150,7 @@ final class IndexedNamesTest {
   }
 
   @Test
-  void whatAnOlderLogHoldsUnderSuchANameIsAppliedAsEver() throws IOException {
+  void stillAppliesOldLogEntriesThatWriteToAnIndexStream() throws IOException {
     var event =
         new ProposedEvent(
             new EventId(0, 1), "old", ContentType.JSON, new byte[0], new byte[0], List.of());

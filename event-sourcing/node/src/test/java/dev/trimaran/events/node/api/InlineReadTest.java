@@ -94,13 +94,13 @@ final class InlineReadTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"$ce-orders", "$et-happened", "$streams"})
-  void linksAreNotForTheyAreCountedInTheWholeIndex(String stream) {
+  void linkStreamsAreNotReadInline(String stream) {
     assertThat(isReadAtOnce("orders-1")).isTrue();
     assertThat(isReadAtOnce(stream)).isFalse();
   }
 
   @Test
-  void nothingIsWhileCommandsAreApplied() {
+  void doesNotReadInlineWhileCommandsAreApplied() {
     var event =
         new ProposedEvent(
             new EventId(1, 1), "t", ContentType.BINARY, new byte[0], new byte[0], List.of());

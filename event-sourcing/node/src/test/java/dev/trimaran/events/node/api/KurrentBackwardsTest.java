@@ -17,7 +17,7 @@ final class KurrentBackwardsTest extends KurrentCase {
 
   /** A position read backwards is not told again: else pages of one would never end. */
   @Test
-  void pagesOfAllBackwardsEndAtTheStart() {
+  void pagingBackwardThroughTheAllStreamStopsAtTheStart() {
     get(fixture.append("s", StreamState.any(), 0, 5));
     ReadAllOptions last = ReadAllOptions.get().backwards().fromEnd().maxCount(1);
     List<ResolvedEvent> page = get(client.readAll(last)).getEvents();

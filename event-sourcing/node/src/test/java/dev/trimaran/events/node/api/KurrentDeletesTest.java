@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 final class KurrentDeletesTest extends KurrentCase {
 
   @Test
-  void aStreamThatNeverWasCannotBeDeletedAndCanBeAppendedTo() {
+  void deletingAMissingStreamFailsAndDoesNotAffectLaterAppends() {
     failure(client.deleteStream("a"), WrongExpectedVersionException.class);
     failure(
         client.deleteStream("a", DeleteStreamOptions.get().streamState(StreamState.noStream())),
@@ -71,7 +71,7 @@ final class KurrentDeletesTest extends KurrentCase {
   }
 
   @Test
-  void aStreamIsRevivedInTheOrderOfItsAppends() throws IOException {
+  void appendsThatRecreateADeletedStreamKeepTheirOrder() throws IOException {
     get(fixture.append("a", StreamState.any(), 0, 1));
     get(client.deleteStream("a"));
     EventNode node = fixture.node.node();
@@ -93,7 +93,7 @@ final class KurrentDeletesTest extends KurrentCase {
   }
 
   @Test
-  void aTombstoneIsForEver() {
+  void aTombstoneIsPermanent() {
     get(fixture.append("a", StreamState.any(), 0, 3));
     get(client.tombstoneStream("a", DeleteStreamOptions.get().streamState(StreamState.any())));
     StatusRuntimeException read =

@@ -113,7 +113,7 @@ final class KurrentGroupsTest {
   }
 
   @Test
-  void eventsAreAcknowledgedRefusedParkedAndReplayed() {
+  void eventsAreAckedNackedParkedAndReplayed() {
     KurrentFixture.get(kurrent.append("s", StreamState.noStream(), 0, 4));
     done(groups.createToStream("s", GROUP, options()));
     Consumer consumer = connect("s", 10);
@@ -145,7 +145,7 @@ final class KurrentGroupsTest {
   }
 
   @Test
-  void consumersCompete() {
+  void deliversEachEventToOneCompetingConsumer() {
     done(
         groups.createToStream(
             "s", GROUP, options().namedConsumerStrategy(NamedConsumerStrategy.ROUND_ROBIN)));
@@ -167,7 +167,7 @@ final class KurrentGroupsTest {
   }
 
   @Test
-  void connectingAgainAfterTheLeaderWasLost() {
+  void aConsumerResumesFromTheCheckpointAfterALeaderChange() {
     KurrentFixture.get(kurrent.append("s", StreamState.noStream(), 0, 5));
     done(groups.createToStream("s", GROUP, options()));
     Consumer consumer = connect("s", 10);
@@ -184,7 +184,7 @@ final class KurrentGroupsTest {
   }
 
   @Test
-  void allWithAFilter() {
+  void aGroupOnTheAllStreamAppliesItsFilter() {
     KurrentFixture.get(kurrent.append("a", StreamState.noStream(), 0, 6));
     done(
         groups.createToAll(

@@ -78,7 +78,7 @@ final class KurrentScavengeTest {
 
   @Test
   @Tag("slow")
-  void spaceComesBackWhileClientsGoOn() throws IOException {
+  void reclaimsDiskSpaceWhileServingClients() throws IOException {
     try (var fixture = new KurrentFixture(directory)) {
       append(fixture, "sensor-1", 0, EVENTS);
       var limit = new StreamMetadata();
@@ -129,7 +129,7 @@ final class KurrentScavengeTest {
   }
 
   @Test
-  void operatorsStartAndStopOneAtATime() throws IOException {
+  void operatorsStartAndStopOneScavengeAtATime() throws IOException {
     ScavengeConfig endless = ScavengeConfig.DEFAULT.withBytesPerSecond(1);
     try (var fixture = new KurrentFixture(new ApiFixture(directory, endless))) {
       append(fixture, "sensor-1", 0, 2000); // more than a segment

@@ -45,7 +45,7 @@ final class KurrentStreamsTest extends KurrentCase {
   // ---- append
 
   @Test
-  void itTellsItsVersion() {
+  void reportsTheServerVersion() {
     assertThat(get(client.getServerVersion()))
         .hasValueSatisfying(version -> assertThat(version.isGreaterOrEqualThan(25, 1)).isTrue());
   }
@@ -63,7 +63,7 @@ final class KurrentStreamsTest extends KurrentCase {
   }
 
   @Test
-  void anotherRevisionIsAConflict() {
+  void rejectsAWrongExpectedRevision() {
     get(fixture.append("a", StreamState.any(), 0, 3));
     for (StreamState expected :
         List.of(
@@ -102,7 +102,7 @@ final class KurrentStreamsTest extends KurrentCase {
   }
 
   @Test
-  void noEventsOnlyCheck() {
+  void anEmptyAppendOnlyChecksTheRevision() {
     get(fixture.append("a", StreamState.any(), 0, 2));
     assertThat(get(fixture.append("a", StreamState.any(), 0, 0)).getNextExpectedRevision())
         .isEqualTo(StreamState.streamRevision(1));
@@ -113,7 +113,7 @@ final class KurrentStreamsTest extends KurrentCase {
   }
 
   @Test
-  void whatIsWrittenIsRead() {
+  void eventsRoundTripWithAllFields() {
     Instant before = Instant.now().minus(Duration.ofSeconds(5));
     UUID id = UUID.randomUUID();
     byte[] data = {0, 1, (byte) 0xff};
@@ -180,7 +180,7 @@ final class KurrentStreamsTest extends KurrentCase {
   }
 
   @Test
-  void ofSeveralStreamsAllOrNone() {
+  void aMultiStreamAppendIsAtomic() {
     get(fixture.append("a", StreamState.any(), 0, 1));
     WrongExpectedVersionException conflict =
         failure(
@@ -207,7 +207,7 @@ final class KurrentStreamsTest extends KurrentCase {
   // ---- reads
 
   @Test
-  void readsBothWaysFromAnywhere() {
+  void readsAStreamInBothDirectionsFromAnyRevision() {
     get(fixture.append("a", StreamState.any(), 0, 1_200));
     assertThat(all("a")).isEqualTo(range(0, 1_200));
     assertThat(numbers(read("a", ReadStreamOptions.get().fromRevision(1_000).maxCount(5))))
@@ -222,7 +222,7 @@ final class KurrentStreamsTest extends KurrentCase {
   }
 
   @Test
-  void readsAllBothWays() {
+  void readsTheAllStreamInBothDirections() {
     for (int i = 0; i < 40; i++) {
       get(fixture.append("s-" + i % 4, StreamState.any(), i, i + 1));
     }
@@ -243,7 +243,7 @@ final class KurrentStreamsTest extends KurrentCase {
   }
 
   @Test
-  void whatIsNotThereIsNotFound() {
+  void readingAMissingStreamFailsWithStreamNotFound() {
     assertThat(
             failure(
                     client.readStream("none", ReadStreamOptions.get()),
@@ -286,7 +286,7 @@ final class KurrentStreamsTest extends KurrentCase {
   }
 
   @Test
-  void metadataTellsWhatMayBeSeen() {
+  void streamMetadataLimitsTheVisibleEvents() {
     get(fixture.append("a", StreamState.any(), 0, 5));
     StreamMetadata metadata = new StreamMetadata();
     metadata.setMaxCount(2L);
@@ -310,7 +310,7 @@ final class KurrentStreamsTest extends KurrentCase {
 
   @Test
   @Tag("slow")
-  void anotherLeaderIsToldToWhoWantsIt() {
+  void aFollowerRedirectsOnlyClientsThatRequireTheLeader() {
     get(fixture.append("a", StreamState.any(), 0, 1));
     fixture.node.leads = false;
     NotLeaderException failure =

@@ -109,7 +109,7 @@ final class KurrentSubscriptionsTest extends KurrentCase {
   }
 
   @Test
-  void fromTheStartOfAStreamToWhatIsLive() {
+  void catchesUpFromTheStartAndThenDeliversLiveEvents() {
     append("a", 0, 5);
     append("b", 100, 105);
     RecordingListener received = subscribe("a", SubscribeToStreamOptions.get().fromStart());
@@ -122,7 +122,7 @@ final class KurrentSubscriptionsTest extends KurrentCase {
 
   @Test
   @Tag("slow")
-  void aFollowerRefusesASubscriptionSoThatTheClientSeesIt() {
+  void aFollowerRejectsASubscriptionAsUnavailable() {
     append("a", 0, 1);
     fixture.node.leads = false;
     var received = new RecordingListener();
@@ -133,7 +133,7 @@ final class KurrentSubscriptionsTest extends KurrentCase {
   }
 
   @Test
-  void afterARevisionAndFromTheEnd() {
+  void subscribesAfterARevisionOrFromTheEnd() {
     append("a", 0, 5);
     RecordingListener after = subscribe("a", SubscribeToStreamOptions.get().fromRevision(2));
     RecordingListener end = subscribe("a", SubscribeToStreamOptions.get().fromEnd());
@@ -145,7 +145,7 @@ final class KurrentSubscriptionsTest extends KurrentCase {
   }
 
   @Test
-  void aStreamThatIsNotThereYetIsWaitedFor() {
+  void subscribesToAStreamThatDoesNotExistYet() {
     RecordingListener received = subscribe("later", SubscribeToStreamOptions.get().fromStart());
     assertThat(received.word()).isEqualTo("confirmed");
     append("later", 0, 2);
@@ -162,7 +162,7 @@ final class KurrentSubscriptionsTest extends KurrentCase {
   }
 
   @Test
-  void allEventsFromTheStartAfterAPositionAndFromTheEnd() {
+  void subscribesToAllFromTheStartAPositionOrTheEnd() {
     append("a", 0, 3);
     append("b", 3, 6);
     RecordingListener start = subscribe(SubscribeToAllOptions.get().fromStart());
@@ -181,7 +181,7 @@ final class KurrentSubscriptionsTest extends KurrentCase {
 
   /** Like a client that has received more from another node than this one has applied. */
   @Test
-  void afterAPositionThatIsYetToCome() {
+  void subscribesAfterAPositionThatTheNodeHasNotAppliedYet() {
     append("a", 0, 3);
     var barriers = new AtomicInteger();
     fixture.node.catchingUp =
@@ -201,7 +201,7 @@ final class KurrentSubscriptionsTest extends KurrentCase {
   /** Row 2 of the failure catalogue, as a client sees it. */
   @Test
   @Tag("slow")
-  void fromHistoryToLiveUnderLoadNothingIsLostOrToldTwice() {
+  void deliversEachEventOnceWhileCatchingUpUnderLoad() {
     int history = 2_000;
     int live = 3_000;
     for (int i = 0; i < history; i += 100) {
@@ -242,7 +242,7 @@ final class KurrentSubscriptionsTest extends KurrentCase {
   }
 
   @Test
-  void aFilterTakesWhatMatchesAndGoesOnFromItsCheckpoints() {
+  void aFilteredSubscriptionResumesFromItsCheckpoint() {
     Queue<Position> checkpoints = new ConcurrentLinkedQueue<>();
     for (int i = 0; i < 200; i += 10) {
       append(i % 20 == 0 ? "order-" + i : "user-" + i, i, i + 10);
@@ -275,7 +275,7 @@ final class KurrentSubscriptionsTest extends KurrentCase {
   }
 
   @Test
-  void filtersOfEachKind() {
+  void filtersByPrefixOrRegularExpression() {
     append("order-1", 0, 9);
     append("user-1", 9, 12);
     assertThat(filtered(SubscriptionFilter.newBuilder().addEventTypePrefix("type-1").build(), 4))
@@ -301,7 +301,7 @@ final class KurrentSubscriptionsTest extends KurrentCase {
   }
 
   @Test
-  void aSubscriptionThatIsStoppedIsToldNoMore() {
+  void aStoppedSubscriptionReceivesNoMoreEvents() {
     append("a", 0, 1);
     var received = new RecordingListener();
     Subscription subscription = get(fixture.client.subscribeToAll(received));

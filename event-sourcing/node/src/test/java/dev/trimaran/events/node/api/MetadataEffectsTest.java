@@ -117,7 +117,7 @@ final class MetadataEffectsTest {
   }
 
   @Test
-  void theLogDecidesWhetherAStreamExistsAndNotWhatTheNodeKnew() {
+  void aStreamExistsCheckSeesConcurrentMetadataWrites() {
     beforeNextWrite(() -> metadata("late", "{}"));
     get(fixture.append("late", StreamState.streamExists(), 0, 1));
     metadata("gone", "{}");

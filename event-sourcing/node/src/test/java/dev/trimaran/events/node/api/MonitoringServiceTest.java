@@ -20,7 +20,7 @@ final class MonitoringServiceTest {
   @TempDir private Path directory;
 
   @Test
-  void nobodyWaitsForTheNextTimeWhenTheClientHasGone() throws IOException, InterruptedException {
+  void cancelingAStatsCallStopsItsThread() throws IOException, InterruptedException {
     try (var node = new ApiFixture(directory);
         Context.CancellableContext call = Context.current().withCancellation()) {
       var answers = new Answers<StatsResp>();

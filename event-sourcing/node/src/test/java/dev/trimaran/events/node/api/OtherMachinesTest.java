@@ -152,7 +152,7 @@ final class OtherMachinesTest {
 
   @Test
   @Tag("slow")
-  void aNodeThatListensOnAnAddressOfItsNetworkIsServedFromItsOwnMachine() {
+  void acceptsTheDefaultPasswordFromTheNodesOwnAddress() {
     to = "192.0.2.1";
     served("192.0.2.1", "admin:changeit");
     refused(OTHER, "admin:changeit", "until the default password of admin is changed");

@@ -49,7 +49,7 @@ final class ReadAllFilterTest extends KurrentCase {
   }
 
   @Test
-  void aFilterLeavesOutWhatDoesNotMatchAndTheCountIsOfWhatDoes() {
+  void aFilteredReadReturnsAndCountsOnlyMatchingEvents() {
     for (int round = 0; round < 3; round++) {
       KurrentFixture.get(fixture.append("a", StreamState.any(), 10 * round, 10 * round + 1));
       KurrentFixture.get(fixture.append("b", StreamState.any(), 10 * round + 1, 10 * round + 3));
@@ -63,7 +63,7 @@ final class ReadAllFilterTest extends KurrentCase {
   }
 
   @Test
-  void whatTheReaderMayNotSeeIsNotCounted() {
+  void unauthorizedEventsDoNotCountTowardTheLimit() {
     KurrentFixture.get(fixture.append("a", StreamState.any(), 0, 1));
     KurrentFixture.get(fixture.append("$user-joe", StreamState.any(), 1, 2));
     KurrentFixture.get(fixture.append("b", StreamState.any(), 2, 4));
@@ -74,7 +74,7 @@ final class ReadAllFilterTest extends KurrentCase {
   }
 
   @Test
-  void anIndexThatIsNotThereIsAnError() {
+  void readingAMissingIndexReturnsNotFound() {
     KurrentFixture.get(fixture.append("a-1", StreamState.any(), 1, 2));
     FilterOptions.Builder category =
         FilterOptions.newBuilder().setStreamIdentifier(prefix("$idx-ce-a"));

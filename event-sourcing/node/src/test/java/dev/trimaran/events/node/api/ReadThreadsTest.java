@@ -81,7 +81,7 @@ class ReadThreadsTest {
   }
 
   @Test
-  void theOnlyOneIsServedWhereItCameOnceAllIsHeard() {
+  void aSingleSmallReadRunsOnTheEventLoop() {
     for (int i = 0; i < 3; i++) {
       RecordingRead read = read(true, Duration.ZERO);
       assertThat(read.served).isNotDone();
@@ -92,7 +92,7 @@ class ReadThreadsTest {
   }
 
   @Test
-  void thoseThatComeTogetherDoNotWaitForEachOther() {
+  void concurrentReadsDoNotBlockEachOther() {
     RecordingRead first = read(true, Duration.ZERO);
     Blocked second = new Blocked();
     threads.serve(second);
@@ -118,7 +118,7 @@ class ReadThreadsTest {
   }
 
   @Test
-  void whoAsksForMoreMayWait() {
+  void aLargeReadRunsOffTheEventLoop() {
     RecordingRead read = read(false, Duration.ZERO);
     passEnds();
     assertThat(read.servedHere()).isFalse();
@@ -126,7 +126,7 @@ class ReadThreadsTest {
   }
 
   @Test
-  void onePauseIsNoSlowDisk() {
+  void oneSlowReadDoesNotDisableInlineReads() {
     for (int i = 0; i < 2; i++) {
       RecordingRead paused = read(true, Duration.ofMillis(90));
       passEnds();
@@ -135,14 +135,14 @@ class ReadThreadsTest {
   }
 
   @Test
-  void aSlowDiskIsLeftToThreadsThatMayWait() {
+  void aSlowDiskMovesReadsOffTheEventLoop() {
     readSlowly();
     RecordingRead next = read(true, Duration.ZERO);
     assertThat(next.servedHere()).isFalse();
   }
 
   @Test
-  void aSlowDiskIsTriedAgain() {
+  void inlineReadsResumeASecondAfterTheDiskWasSlow() {
     readSlowly();
     now += Duration.ofSeconds(1).toNanos();
     RecordingRead later = read(true, Duration.ZERO);

@@ -74,7 +74,7 @@ final class SlowReaderTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   @Tag("slow")
-  void aReaderThatTakesNothingHoldsNothingUp(boolean subscription) throws Exception {
+  void aStalledReaderDoesNotBlockAppends(boolean subscription) throws Exception {
     try (ApiFixture fixture = new ApiFixture(directory)) {
       append(fixture, EVENTS);
       SlowClient slow = new SlowClient();

@@ -21,7 +21,7 @@ final class UnreadableGroupsTest extends GroupsCase {
   }
 
   @Test
-  void aGroupThatWasMadeIsRunOnceItCanBeRead() {
+  void aNewGroupStartsOnceItBecomesReadable() {
     groups.append("s", 1);
     readable(false);
     groups.create("s", GroupClients.settings());
@@ -31,7 +31,7 @@ final class UnreadableGroupsTest extends GroupsCase {
   }
 
   @Test
-  void aGroupThatWasChangedIsRunAsItIsNow() {
+  void anUpdatedGroupUsesItsNewSettingsOnceItBecomesReadable() {
     groups.create("s", GroupClients.settings());
     readable(false);
     groups.update(

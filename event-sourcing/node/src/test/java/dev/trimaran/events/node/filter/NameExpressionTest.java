@@ -80,7 +80,7 @@ final class NameExpressionTest {
         "^(?!a)?a",
         ""
       })
-  void aNameIsFoundAsByOthers(String expression) {
+  void matchesNamesLikeTheReferenceRegexEngine(String expression) {
     NameExpression read = NameExpression.of(expression);
     for (String name : NAMES) {
       assertThat(read.test(name)).as(name).isEqualTo(found(expression, name));
@@ -122,7 +122,7 @@ final class NameExpressionTest {
   @MethodSource("seeds")
   @Tag("seeded")
   @Tag("slow")
-  void whatIsTakenIsRight(long seed) {
+  void acceptedRandomExpressionsAgreeWithTheReferenceEngine(long seed) {
     List<String> pieces =
         List.of(
             "^", "$", "(?!", "(?=", "(?<!", "(?<=", "(", "(?:", ")", ")", ")", "|", "*", "?", "+",
@@ -176,14 +176,14 @@ final class NameExpressionTest {
         "[a, missing",
         "\\q, escape"
       })
-  void whatCannotBeFoundInTimeIsRefusedWithTheReason(String expression, String reason) {
+  void rejectsUnsupportedExpressionsWithTheReason(String expression, String reason) {
     assertThatThrownBy(() -> NameExpression.of(expression))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining(reason);
   }
 
   @Test
-  void noExpressionHoldsUpANode() {
+  void avoidsCatastrophicBacktrackingAndRejectsHugeExpressions() {
     String name = "a".repeat(50_000) + "!";
     assertThat(NameExpression.of("(a+)+$").test(name)).isFalse();
     assertThat(NameExpression.of("^(?!(a+)+$)").test(name)).isTrue();

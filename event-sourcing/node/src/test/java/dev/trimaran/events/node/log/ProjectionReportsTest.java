@@ -32,7 +32,7 @@ class ProjectionReportsTest {
   }
 
   @Test
-  void theLatestOfEachNameIsKeptForAMinute() {
+  void keepsTheLatestReportOfEachProjectionForAMinute() {
     reports.add(of("b").setPosition(1).build());
     reports.add(of("a").setPosition(2).build());
     nowMs = 10;
@@ -46,7 +46,7 @@ class ProjectionReportsTest {
   }
 
   @Test
-  void oneTooManyIsRefusedUntilAnotherIsForgotten() {
+  void rejectsAProjectionAboveTheLimitUntilAReportExpires() {
     for (int i = 0; i < ProjectionReports.MAX_PROJECTIONS; i++) {
       reports.add(of("p" + i).build());
     }
@@ -60,7 +60,7 @@ class ProjectionReportsTest {
   }
 
   @Test
-  void nonsenseIsRefused() {
+  void rejectsInvalidReports() {
     for (var bad :
         List.of(
             of(""),

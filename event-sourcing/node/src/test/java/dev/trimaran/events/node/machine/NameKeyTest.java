@@ -36,7 +36,7 @@ final class NameKeyTest {
   }
 
   @Test
-  void eachDirectoryHasItsOwnAndKeepsIt() throws IOException {
+  void eachDirectoryHasItsOwnPersistentKey() throws IOException {
     SipHash first = of(ONE);
     assertThat(of(TWO)).as("of another node of the same cluster").isNotEqualTo(first);
     simulation.crash(ONE);
@@ -45,7 +45,7 @@ final class NameKeyTest {
   }
 
   @Test
-  void oneThatIsDamagedIsDrawnAgain() throws IOException {
+  void regeneratesACorruptKey() throws IOException {
     SipHash first = of(ONE);
     simulation.disk(ONE).flipBit("names/key", 20, 3);
     SipHash second = of(ONE);
@@ -54,14 +54,14 @@ final class NameKeyTest {
   }
 
   @Test
-  void aDiskThatCannotWriteItStopsTheNode() throws IOException {
+  void reportsAFailedWrite() throws IOException {
     simulation.disk(ONE).settings(DiskSettings.HEALTHY.withFailures(1, 0));
     of(ONE);
     assertThat(failures).hasSize(1);
   }
 
   @Test
-  void aFullDiskStopsNobody() throws IOException {
+  void toleratesAFullDisk() throws IOException {
     simulation.disk(ONE).settings(DiskSettings.HEALTHY.withCapacity(10));
     SipHash first = of(ONE);
     simulation.crash(ONE);
@@ -70,7 +70,7 @@ final class NameKeyTest {
   }
 
   @Test
-  void aDiskThatCannotForceItStopsTheNode() throws IOException {
+  void reportsAFailedFsync() throws IOException {
     simulation.disk(ONE).settings(DiskSettings.HEALTHY.withFailures(0, 1));
     of(ONE);
     assertThat(failures).isNotEmpty();

@@ -56,7 +56,7 @@ final class ScavengeMeasure {
   @TempDir private Path directory = Path.of("");
 
   @Test
-  void measure() throws Exception {
+  void measuresAScavenge() throws Exception {
     int events = Integer.getInteger("events", 200_000);
     int bytes = Integer.getInteger("bytes", 1000);
     long rate = Long.getLong("rate", 64) * 1_000_000;

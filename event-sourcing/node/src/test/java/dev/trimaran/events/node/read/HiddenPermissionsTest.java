@@ -27,7 +27,7 @@ class HiddenPermissionsTest {
   private final ReaderFixture fixture = new ReaderFixture(1, 1000, 0, String::hashCode);
 
   @Test
-  void whatCannotBeReadMayHaveForbiddenAnything() throws IOException {
+  void anUnreadableAclAdmitsOnlyAdministrators() throws IOException {
     fixture.append("plans", fixture.event("Planned", 1));
     fixture.metadata("plans", "{\"$acl\":{\"$r\":\"bob\"}}");
     fixture.publish();
@@ -41,7 +41,7 @@ class HiddenPermissionsTest {
   }
 
   @Test
-  void whatAStreamHadIsNotForAllOnceItHasEnded() throws IOException {
+  void aTombstonedStreamKeepsItsAcl() throws IOException {
     var rules = new AccessRules(fixture.reader);
     fixture.append("plans", fixture.event("Planned", 1));
     fixture.append("news", fixture.event("Told", 1));

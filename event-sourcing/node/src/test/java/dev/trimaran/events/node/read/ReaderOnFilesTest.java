@@ -96,7 +96,7 @@ final class ReaderOnFilesTest {
 
   /** Row 22 of the failure catalogue. */
   @Test
-  void namesOfEveryKindAreStreamsOfTheirOwn() throws IOException {
+  void similarAndUnusualNamesIdentifySeparateStreams() throws IOException {
     List<String> names =
         List.of(
             "order-1",
@@ -148,7 +148,7 @@ final class ReaderOnFilesTest {
   /** Row 2, the reader's side: whoever waits at the end sees each event once, in order. */
   @ParameterizedTest
   @ValueSource(longs = {0, 4096, 64 << 20})
-  void thoseWhoFollowSeeEachEventOnce(long recentBytes) throws Exception {
+  void tailingReadersSeeEachEventOnce(long recentBytes) throws Exception {
     int writers = 4;
     int appends = 300;
     long expected = (long) writers * appends * 2;
@@ -203,7 +203,7 @@ final class ReaderOnFilesTest {
   @ParameterizedTest
   @ValueSource(strings = {"none", "one is missing", "all are missing", "one is torn", "no key"})
   @Tag("slow")
-  void anIndexIsMadeAgainFromTheLog(String damage) throws Exception {
+  void rebuildsTheIndexFromTheLog(String damage) throws Exception {
     int appends = 1000;
     try (NodeOnFiles running = start(0)) {
       for (int i = 0; i < appends; i++) {

@@ -71,7 +71,7 @@ final class ReaderPropertyTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Tag("seeded")
-  void everyReadIsThatOfTheList(long seed) throws IOException {
+  void everyReadAgreesWithTheModel(long seed) throws IOException {
     random = new SeededRandomness(seed);
     int segment = 1 + random.nextInt(120);
     long recent = random.nextInt(2) * random.nextInt(30_000);

@@ -52,7 +52,7 @@ final class ReadersFailuresTest {
   }
 
   @Test
-  void row9MaxCount() throws IOException {
+  void maxCountHidesAllButTheNewestEvents() throws IOException {
     twenty();
     describe("{\"$maxCount\":3}");
     StreamPage forwards = read(0, FORWARDS, 2);
@@ -74,7 +74,7 @@ final class ReadersFailuresTest {
   }
 
   @Test
-  void row9TruncateBefore() throws IOException {
+  void truncateBeforeHidesEarlierRevisions() throws IOException {
     twenty();
     describe("{\"$tb\":15}");
     assertThat(revisions(read(3, FORWARDS, 2))).containsExactly(15L, 16L);
@@ -90,7 +90,7 @@ final class ReadersFailuresTest {
   }
 
   @Test
-  void row9MaxAge() throws IOException {
+  void maxAgeHidesExpiredEvents() throws IOException {
     twenty();
     describe("{\"$maxAge\":5}");
     assertThat(revisions(read(0, FORWARDS, 100)))
@@ -107,7 +107,7 @@ final class ReadersFailuresTest {
 
   /** Row 5: what was written while the clock was ahead, or behind, is judged by itself. */
   @Test
-  void row9MaxAgeAfterClocksJumped() throws IOException {
+  void maxAgeUsesEachEventsTimestampAfterClockJumps() throws IOException {
     fixture.metadata("s-1", "{\"$maxAge\":100}");
     long start = fixture.now;
     for (int jump : List.of(0, 500, -300, 90, 400, -50)) {
@@ -125,7 +125,7 @@ final class ReadersFailuresTest {
   }
 
   @Test
-  void row9EmptyPagesGoOn() throws IOException {
+  void pagingContinuesPastAPageOfScavengedEvents() throws IOException {
     twenty();
     for (int i = 4; i < 16; i++) {
       fixture.scavenge(i * 2);
@@ -141,7 +141,7 @@ final class ReadersFailuresTest {
   }
 
   @Test
-  void row22StreamsOfOneHashAreToldApart() throws IOException {
+  void distinguishesStreamsWithTheSameHash() throws IOException {
     ReaderFixture same = new ReaderFixture(1, 8, 0, name -> 42);
     for (int i = 0; i < 10; i++) {
       for (String stream : List.of("a", "b", "c")) {
@@ -162,7 +162,7 @@ final class ReadersFailuresTest {
   }
 
   @Test
-  void row24PositionsStayValidWhenEventsAreGone() throws IOException {
+  void positionsStayValidAfterAScavenge() throws IOException {
     twenty();
     for (int position = 10; position < 20; position++) {
       fixture.scavenge(position);
@@ -183,7 +183,7 @@ final class ReadersFailuresTest {
   }
 
   @Test
-  void row24WhatWasTakenAwayIsNotKeptInMemory() throws IOException {
+  void evictsScavengedEventsFromTheCache() throws IOException {
     ReaderFixture recent = new ReaderFixture(1, 8, 1 << 20, Hashes::stream);
     for (int i = 0; i < 10; i++) {
       recent.append("s-1", recent.event("happened", 10));
@@ -200,7 +200,7 @@ final class ReadersFailuresTest {
 
   /** Row 23, the reader's side: small pages of a command with many events. */
   @Test
-  void row23ManyEventsOfOneCommandAreReadInSmallPages() throws IOException {
+  void readsALargeBatchInSmallPages() throws IOException {
     ReaderFixture large = new ReaderFixture(1, 65_536, 0, Hashes::stream);
     int count = 5000;
     ProposedEvent[] events = new ProposedEvent[count];

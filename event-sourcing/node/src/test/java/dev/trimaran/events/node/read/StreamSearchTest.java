@@ -62,19 +62,19 @@ class StreamSearchTest {
   }
 
   @Test
-  void aStreamThatWasNeverReadIsLookedForFromTheNewestOn() throws IOException {
+  void aFirstReadSearchesFromTheNewestSegment() throws IOException {
     search(0, 3, null);
     assertThat(asked).containsExactly(9, 8, 7, 6, 5, 4, 3, 2);
   }
 
   @Test
-  void aStreamThatIsReadAgainIsFoundAtOnce() throws IOException {
+  void aRepeatedReadSearchesOnlyOneSegment() throws IOException {
     search(0, 3, new LastReadPositions.ReadPosition(3, HOME * SEGMENT_EVENTS + 3));
     assertThat(asked).containsExactly(HOME);
   }
 
   @Test
-  void aReaderThatGoesOnIsFoundAtOnce() throws IOException {
+  void aSequentialReadSearchesOnlyOneSegment() throws IOException {
     search(2, 3, new LastReadPositions.ReadPosition(1, HOME * SEGMENT_EVENTS + 1));
     assertThat(asked).containsExactly(HOME);
   }

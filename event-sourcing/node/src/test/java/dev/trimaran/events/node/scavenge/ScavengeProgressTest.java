@@ -32,25 +32,25 @@ final class ScavengeProgressTest {
   }
 
   @Test
-  void itIsKept() throws IOException {
+  void persistsTheProgress() throws IOException {
     assertThat(saved(DiskSettings.HEALTHY)).isEqualTo(SOME);
     assertThat(failures).isEmpty();
   }
 
   @Test
-  void aDiskThatCannotWriteItStopsTheNode() throws IOException {
+  void reportsAFailedWrite() throws IOException {
     saved(DiskSettings.HEALTHY.withFailures(1, 0));
     assertThat(failures).isNotEmpty();
   }
 
   @Test
-  void aDiskThatCannotForceItStopsTheNode() throws IOException {
+  void reportsAFailedFsync() throws IOException {
     saved(DiskSettings.HEALTHY.withFailures(0, 1));
     assertThat(failures).hasSize(1);
   }
 
   @Test
-  void aFullDiskStopsNobody() throws IOException {
+  void toleratesAFullDisk() throws IOException {
     assertThat(saved(DiskSettings.HEALTHY.withCapacity(10))).isEqualTo(ScavengeProgress.NONE);
     assertThat(failures).isEmpty();
   }

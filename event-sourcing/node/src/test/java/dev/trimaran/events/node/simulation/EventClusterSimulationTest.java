@@ -59,7 +59,7 @@ class EventClusterSimulationTest {
   @Tag("seeded")
   @Tag("soak")
   @Tag("slow")
-  void acknowledgedIsKeptOnceInOrderEverywhere() {
+  void everyNodeStoresAcknowledgedEventsOnceAndInOrder() {
     SeedRunner.run(Seeds.first(), Seeds.count(SEEDS), simulation -> run(simulation, Set.of(), 150));
   }
 

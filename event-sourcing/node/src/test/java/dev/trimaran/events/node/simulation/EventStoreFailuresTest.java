@@ -83,7 +83,7 @@ class EventStoreFailuresTest {
 
   /** Row 10: the leader takes an append, is lost before it answers, and the client tries again. */
   @Test
-  void anAppendThatTimedOutAndIsSentToTheNewLeaderIsThereOnce() {
+  void anAppendRetriedOnTheNewLeaderIsWrittenOnce() {
     EventNode old = leader();
     write(old, append(ExpectedRevision.NO_STREAM, 1));
     EventCommand command = append(ExpectedRevision.exactly(0), 2, 3);
@@ -104,7 +104,7 @@ class EventStoreFailuresTest {
 
   /** Row 21: what a leader without a majority took is never seen, there or elsewhere. */
   @Test
-  void theUncommittedTailOfACutOffLeaderIsNeverRead() {
+  void theUncommittedTailOfAPartitionedLeaderIsNeverRead() {
     EventNode old = leader();
     NodeId cutOff = old.raft().view().self();
     write(old, append(ExpectedRevision.NO_STREAM, 1));
@@ -134,7 +134,7 @@ class EventStoreFailuresTest {
 
   /** Row 27: a follower that is cut off reads what it has; who asks for the newest waits. */
   @Test
-  void aStaleFollowerReadsThePastAndNeverClaimsThatItIsTheLatest() {
+  void aPartitionedFollowerServesStaleReadsButNotLinearizableReads() {
     EventNode leader = leader();
     EventNode stale =
         cluster.nodes.values().stream().filter(node -> node != leader).findFirst().orElseThrow();
@@ -170,7 +170,7 @@ class EventStoreFailuresTest {
 
   /** A node that lost its directory has all events again, and its index, from the log of others. */
   @Test
-  void aNodeThatLostItsDirectoryComesBackWithEveryEvent() {
+  void aNodeThatLostItsDirectoryRecoversEveryEvent() {
     EventNode leader = leader();
     for (long id = 0; id < 300; id++) {
       write(leader, append(ExpectedRevision.ANY, id));
@@ -190,7 +190,7 @@ class EventStoreFailuresTest {
 
   /** Row 19: a node whose disk does not force what it wrote stops, and answers no more. */
   @Test
-  void aNodeThatCannotForceItsLogStops() {
+  void aFailedFsyncOfTheLogStopsTheNode() {
     EventNode old = leader();
     NodeId id = old.raft().view().self();
     write(old, append(ExpectedRevision.NO_STREAM, 1));

@@ -23,21 +23,21 @@ class FailedForcesTest {
   }
 
   @Test
-  void theIndex() {
+  void aFailedFsyncOfTheIndexStopsTheNode() {
     cluster.simulation.disk(victim).failSyncsOf("events/index");
     cluster.write("orders-1", 0, 100);
     awaitStopBy("events/index/sealing.tmp");
   }
 
   @Test
-  void theProgressOfAScavenge() {
+  void aFailedFsyncOfTheScavengeProgressStopsTheNode() {
     cluster.simulation.disk(victim).failSyncsOf("events/scavenge");
     var unused = cluster.scavenge();
     awaitStopBy("events/scavenge/progress");
   }
 
   @Test
-  void theKeyOfNames() {
+  void aFailedFsyncOfTheHashKeyStopsTheNode() {
     cluster.crash(victim);
     cluster.simulation.disk(victim).wipe();
     cluster.simulation.disk(victim).failSyncsOf("events/names");

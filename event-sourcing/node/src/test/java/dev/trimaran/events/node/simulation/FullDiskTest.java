@@ -31,7 +31,7 @@ class FullDiskTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 2_000, 4_000, 6_000, 8_000, 66_000, 70_000, 140_000, 200_000, 270_000})
   @Tag("slow")
-  void theNodeReadsOnAndStartsAndHasTheRestLater(int room) {
+  void aNodeWithAFullDiskServesReadsRestartsAndCatchesUpLater(int room) {
     cluster.write(STREAM, 0, 100);
     cluster.write(EventCluster.metadata(STREAM, 0, "{\"$maxCount\":90}"));
     NodeId full = cluster.follower();

@@ -12,7 +12,7 @@ class GroupsAcrossLeadersTest {
   private final DrivenCluster cluster = new DrivenCluster();
 
   @Test
-  void aNodeThatLeadsAgainGoesOnFromWhatAnotherLeaderWroteBetween() throws Exception {
+  void aReelectedLeaderLoadsTheGroupChangesOfThePreviousLeader() throws Exception {
     NodeId first = cluster.leader();
     NodeId second = cluster.follower();
     for (int id = 0; id < 4; id++) {
@@ -43,8 +43,7 @@ class GroupsAcrossLeadersTest {
   }
 
   @Test
-  void whatANodeChangesThatDoesNotKnowYetThatItLeadsNoMoreIsKnownToTheNextLeader()
-      throws Exception {
+  void theNewLeaderSeesAGroupCreatedThroughAStaleLeader() throws Exception {
     NodeId first = cluster.leader();
     NodeId second = cluster.follower();
     try (var here = new GroupsOnNode(cluster, first);

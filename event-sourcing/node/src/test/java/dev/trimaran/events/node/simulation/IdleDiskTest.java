@@ -28,14 +28,14 @@ class IdleDiskTest {
   }
 
   @Test
-  void beforeAnyScavenge() {
+  void anIdleClusterDoesNoDiskIo() {
     cluster.write("orders-1", 0, 100);
     nothingIsAskedOfTheDisks();
   }
 
   /** The segment with the scavenge's point is not full, so the nodes wait for that. */
   @Test
-  void afterAScavengeWhoseRestIsStillToBeFilled() {
+  void aScavengeWaitingForTheActiveSegmentDoesNoDiskIo() {
     cluster.write("orders-1", 0, 100);
     cluster.write(EventCluster.metadata("orders-1", 0, "{\"$maxCount\":10}"));
     Scavenging.Run run = cluster.scavenge();

@@ -77,7 +77,7 @@ class RollingUpgradeTest {
 
   /** All had answered, and nobody had written since. */
   @Test
-  void anUpgradeIsTakenBackBeforeTheFirstNewCommand() throws IOException {
+  void anUpgradeCanBeRolledBackBeforeTheFirstNewCommand() throws IOException {
     cluster.simulation.run(Duration.ofSeconds(5));
     cluster.crash(LAST);
     cluster.start(LAST);

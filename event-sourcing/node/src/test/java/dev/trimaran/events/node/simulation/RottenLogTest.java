@@ -30,7 +30,7 @@ class RottenLogTest {
   }
 
   @Test
-  void row20EventsThatCannotBeReadAreAskedOfTheOtherNodes() {
+  void repairsCorruptEventsFromOtherNodes() {
     cluster.write("orders-1", 0, EVENTS);
     NodeId victim = cluster.follower();
     cluster.crash(victim); // it has the latest events in memory

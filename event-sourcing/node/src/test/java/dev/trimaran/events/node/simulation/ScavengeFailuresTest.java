@@ -69,7 +69,7 @@ class ScavengeFailuresTest {
   }
 
   @Test
-  void row24TheSameGoesEverywhereAndPositionsStay() {
+  void everyNodeRemovesTheSameEventsAndKeepsPositions() {
     tenOfMany();
     long before = cluster.logBytes(cluster.follower());
     Scavenging.Run run = cluster.scavenge();
@@ -90,7 +90,7 @@ class ScavengeFailuresTest {
   }
 
   @Test
-  void row24ASecondCallTellsOfTheFirstAndItsEndIsInTheHistory() {
+  void aSecondStartReturnsTheRunningScavengeWhichIsRecordedOnce() {
     tenOfMany();
     Scavenging.Run run = cluster.scavenge();
     Scavenging.Run again = cluster.get(cluster.leader().scavenging().startAsync());
@@ -110,7 +110,7 @@ class ScavengeFailuresTest {
   }
 
   @Test
-  void row24AStoppedRunLeavesTheRestToTheNext() {
+  void theNextScavengeCompletesTheWorkOfAStoppedScavenge() {
     tenOfMany();
     EventCluster.IDS.forEach(
         id -> cluster.simulation.disk(id).settings(DiskSettings.HEALTHY.slower(100)));
@@ -135,7 +135,7 @@ class ScavengeFailuresTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Tag("seeded")
-  void row24ACrashInEachPhase(long seed) {
+  void aScavengeCompletesDespiteRepeatedCrashes(long seed) {
     var crashing = EventCluster.started(seed);
     crashing.write(STREAM, 0, OLD);
     crashing.write(EventCluster.metadata(STREAM, 0, "{\"$tb\":290}"));
@@ -205,7 +205,7 @@ class ScavengeFailuresTest {
 
   /** Who was away for two scavenges takes away what both took, though the limits are wider now. */
   @Test
-  void row24ANodeThatWasAwayTakesAwayTheSame() {
+  void restartedAndReplacedNodesRemoveTheSameEvents() {
     NodeId away = cluster.follower();
     NodeId lost =
         EventCluster.IDS.stream()
@@ -230,7 +230,7 @@ class ScavengeFailuresTest {
   }
 
   @Test
-  void row7WhatIsSentAgainAfterAScavengeIsStillKnown() {
+  void recognizesARetriedAppendAfterAScavenge() {
     tenOfMany();
     cluster.awaitScavenged(cluster.scavenge());
     CommandResult repeated = new Written(List.of(new StreamRevisions(STREAM, 5, 5)), 5, true);
@@ -256,7 +256,7 @@ class ScavengeFailuresTest {
   }
 
   @Test
-  void row9StreamsReadTheSameBeforeAndAfterAScavenge() {
+  void streamsReadTheSameBeforeAndAfterAScavenge() {
     tenOfMany();
     cluster.write("gone-1", 500, 540);
     cluster.write(EventCluster.metadata("gone-1", 2, "{\"$tb\":9223372036854775807}"));
@@ -282,7 +282,7 @@ class ScavengeFailuresTest {
   }
 
   @Test
-  void row19AFullDiskMakesARunWaitAndNothingElse() {
+  void aFullDiskPausesAScavengeUntilSpaceIsFree() {
     tenOfMany();
     NodeId full = cluster.follower();
     cluster.simulation.disk(full).settings(DiskSettings.HEALTHY.withCapacity(0));
@@ -296,7 +296,7 @@ class ScavengeFailuresTest {
   }
 
   @Test
-  void row19ANodeThatCannotForceARewrittenSegmentStops() {
+  void aFailedFsyncDuringAScavengeStopsTheNode() {
     tenOfMany();
     EventNode victim = cluster.node(cluster.follower());
     NodeId id = victim.raft().view().self();

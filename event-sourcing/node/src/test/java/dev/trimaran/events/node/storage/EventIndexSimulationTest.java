@@ -46,7 +46,7 @@ final class EventIndexSimulationTest {
   @MethodSource("seeds")
   @Tag("seeded")
   @Tag("slow")
-  void aCrashAtAnyTimeLeavesWhatTheCheckpointSays(long seed) throws IOException {
+  void recoversToTheCheckpointAfterACrashAtAnyTime(long seed) throws IOException {
     Simulation simulation = new Simulation(seed);
     EventIndex index =
         new EventIndex(simulation.world(NODE), CONFIG, 7, TableMemory.standalone(), failures::add);
@@ -76,7 +76,7 @@ final class EventIndexSimulationTest {
   }
 
   @Test
-  void readersSeeWhatWasPublishedWhileSegmentsAreSealed() throws IOException {
+  void readersSeePublishedEventsWhileSegmentsAreSealed() throws IOException {
     Simulation simulation = new Simulation(3);
     EventIndex index =
         new EventIndex(simulation.world(NODE), CONFIG, 7, TableMemory.standalone(), failures::add);
@@ -94,7 +94,7 @@ final class EventIndexSimulationTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"missing", "torn", "empty", "footer", "directory", "another's"})
-  void anIndexThatIsNotSoundIsMadeAgain(String damage) throws IOException {
+  void rebuildsADamagedIndex(String damage) throws IOException {
     Simulation simulation = new Simulation(9);
     EventIndex index =
         new EventIndex(simulation.world(NODE), CONFIG, 7, TableMemory.standalone(), failures::add);
@@ -131,7 +131,7 @@ final class EventIndexSimulationTest {
   }
 
   @Test
-  void aBlockThatRottedIsNeverAnswered() throws IOException {
+  void neverReturnsDataFromACorruptBlock() throws IOException {
     Simulation simulation = new Simulation(9);
     EventIndex index =
         new EventIndex(simulation.world(NODE), CONFIG, 7, TableMemory.standalone(), failures::add);
@@ -154,7 +154,7 @@ final class EventIndexSimulationTest {
 
   /** Row 19: what else was written to that directory may be lost with it. */
   @Test
-  void aDamagedFileWhoseRemovalCannotBeForcedStopsTheNode() {
+  void reportsAFailedFsyncWhenDeletingACorruptFile() {
     Simulation simulation = new Simulation(9);
     EventIndex index =
         new EventIndex(simulation.world(NODE), CONFIG, 7, TableMemory.standalone(), failures::add);
@@ -170,7 +170,7 @@ final class EventIndexSimulationTest {
   /** Row 19: the index is made from the log, so without room for its files it stays in memory. */
   @ParameterizedTest
   @ValueSource(ints = {0, 100, 1_000, 3_000, 5_000, 8_000, 12_000})
-  void withoutRoomItWaitsInMemory(int room) throws IOException {
+  void keepsSegmentsInMemoryWhileTheDiskIsFull(int room) throws IOException {
     Simulation simulation = new Simulation(9);
     simulation.disk(NODE).settings(DiskSettings.HEALTHY.withCapacity(room));
     EventIndex index =
@@ -195,7 +195,7 @@ final class EventIndexSimulationTest {
 
   /** Row 19: a failed force is reported once and not repeated. */
   @Test
-  void aFailedForceStopsTheNode() {
+  void reportsAFailedFsyncOnce() {
     Simulation simulation = new Simulation(9);
     simulation.disk(NODE).settings(DiskSettings.HEALTHY.withFailures(0, 1));
     EventIndex index =

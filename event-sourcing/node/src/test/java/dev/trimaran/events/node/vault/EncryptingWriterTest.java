@@ -33,7 +33,7 @@ class EncryptingWriterTest {
   }
 
   @Test
-  void eachSubjectIsLookedUpOnceACommand() {
+  void looksUpEachSubjectOncePerCommand() {
     List<String> asked = new ArrayList<>();
     List<EventCommand> written = new ArrayList<>();
     var sealing =

@@ -44,7 +44,7 @@ class KeyExportTest {
   }
 
   @Test
-  void waitForWhoTakesThem() throws InterruptedException {
+  void aKeyExportRespectsBackpressure() throws InterruptedException {
     SlowObserver client = new SlowObserver();
     var out = new FlowControlledSender<SubjectKey>(client);
     var key = new WrappedKey(new KeyId(1, 2), new byte[60]);

@@ -83,7 +83,7 @@ class VaultOnFilesTest {
 
   /** With millions of subjects the next snapshot is due after hundreds of megabytes. */
   @Test
-  void aForgottenKeyLeavesTheDiskThoughNoSnapshotIsDue() throws IOException {
+  void removesAnErasedKeyFromDiskEvenIfNoSnapshotIsDue() throws IOException {
     KeyPurge erasure = new KeyPurge();
     KeyMachine machine = new KeyMachine(9, erasure::request);
     RaftNodeConfig config =
@@ -106,7 +106,7 @@ class VaultOnFilesTest {
 
   @Test
   @Tag("slow")
-  void anotherMasterKeyWrapsAllAnewAndTheOldOneMayGo() throws Exception {
+  void masterKeyRotationRewrapsAllKeysSoTheOldKeyCanBeRemoved() throws Exception {
     Duration timeout = Duration.ofSeconds(20);
     DataKey anna;
     WrappedKey before;

@@ -34,7 +34,7 @@ class VaultTest {
   }
 
   @Test
-  void anEnvelopeOpensWhereItWasSealedAndNowhereElse() throws GeneralSecurityException {
+  void decryptionRequiresTheSameKeySubjectAndEventId() throws GeneralSecurityException {
     DataKey key = key(1);
     byte[] text = "text".getBytes(UTF_8);
     byte[] sealed = Envelope.seal(key, "anna", EVENT, text);
@@ -52,7 +52,7 @@ class VaultTest {
   }
 
   @Test
-  void masterKeysRotateAndAreNeverTold() throws IOException {
+  void masterKeysRotateAndAreNeverPrinted() throws IOException {
     MasterKeys old = MasterKeys.parse(List.of("# ours", "", FIRST));
     MasterKeys both = MasterKeys.parse(List.of(SECOND, FIRST));
     DataKey key = key(1);
@@ -89,7 +89,7 @@ class VaultTest {
   }
 
   @Test
-  void aForgottenKeyNeverComesBackButItsSubjectMay() throws IOException {
+  void anErasedKeyCannotBeReusedButItsSubjectCanGetANewKey() throws IOException {
     AtomicInteger erasures = new AtomicInteger();
     KeyMachine machine = new KeyMachine(2, erasures::incrementAndGet);
     WrappedKey anna = wrapped(1);
@@ -119,7 +119,7 @@ class VaultTest {
   }
 
   @Test
-  void keysOfARestoredClusterComeBesideThoseThatItHasDrawn() throws IOException {
+  void importedKeysCoexistWithGeneratedKeys() throws IOException {
     KeyMachine machine = new KeyMachine(3, () -> {});
     WrappedKey old = wrapped(1);
     WrappedKey drawn = wrapped(2);
@@ -144,7 +144,7 @@ class VaultTest {
   }
 
   @Test
-  void anImportBringsNobodyBackWhoWasForgottenBeforeIt() throws IOException {
+  void anImportDoesNotRestoreTheKeyOfAnErasedSubject() throws IOException {
     KeyMachine machine = new KeyMachine(9, () -> {});
     assertThat(apply(machine, new KeyCommand.Erase("anna"))).isEqualTo(KeyOutcome.ABSENT);
     KeyMachine restored = new KeyMachine(9, () -> {});
@@ -158,7 +158,7 @@ class VaultTest {
   }
 
   @Test
-  void manySubjectsGoThroughASnapshot() throws IOException {
+  void restoresManySubjectsFromASnapshot() throws IOException {
     KeyMachine machine = new KeyMachine(5000, () -> {});
     for (int i = 0; i < 3000; i++) {
       assertThat(apply(machine, new KeyCommand.Assign("subject-" + i, wrapped(i))))
@@ -178,7 +178,7 @@ class VaultTest {
   }
 
   @Test
-  void metadataNamesASubjectOnlyAtItsTop() {
+  void readsTheSubjectOnlyFromATopLevelMetadataField() {
     assertThat(subject("{\"a\":1,\"$subject\":\"anna\"}")).isEqualTo("anna");
     assertThat(subject("{\"a\":{\"$subject\":\"anna\"}}")).isNull();
     assertThat(subject("{\"a\":\"\\\"$subject\\\"\"}")).isNull();
@@ -197,7 +197,7 @@ class VaultTest {
 
   /** RFC 8259, section 7: any character may be escaped. */
   @Test
-  void aSubjectIsFoundHoweverItsKeyIsSpelled() {
+  void recognizesASubjectFieldWithUnicodeEscapes() {
     List<String> keys =
         List.of(
             "\\u0024subject",
