@@ -23,7 +23,10 @@ class DeciderFixtureTest {
     }
   }
 
-  /** Commands are amounts: positive ones are paid in, negative ones taken out; 0 does nothing. */
+  /**
+   * Commands are amounts: a positive amount is a deposit, a negative amount a withdrawal, and 0 a
+   * no-op.
+   */
   private static final Decider<Integer, Integer, Happened> ACCOUNT =
       Decider.of(
           0,

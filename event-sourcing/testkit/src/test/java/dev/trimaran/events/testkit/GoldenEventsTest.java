@@ -9,10 +9,10 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Golden files notice what a change of a record does to the events of years ago. */
+/** Golden files detect record changes that break previously stored events. */
 class GoldenEventsTest {
 
-  /** The same event as the application of three years had it. */
+  /** The same event in three successive versions of an application. */
   private static final class First {
     record Opened(String name) {}
   }

@@ -21,10 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Logs that break one promise each: the contract must notice. */
+/** The contract must fail for logs that each violate one guarantee. */
 class ContractCanaryTest {
 
-  /** A promise that is broken. */
+  /** A violation of the contract. */
   enum Fault {
     CONDITIONS_ARE_IGNORED,
     ONE_VIOLATION_IS_TOLD,
