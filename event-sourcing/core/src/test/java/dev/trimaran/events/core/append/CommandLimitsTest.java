@@ -14,7 +14,7 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Each limit lets pass what is as large as it says, and names itself to what is larger. */
+/** Each limit is inclusive, and an error names the limit that was exceeded. */
 class CommandLimitsTest {
 
   private static final EventLimits LIMITS = new EventLimits(100, 1_000, 3, 10, 2, 3);

@@ -1,4 +1,4 @@
-/** Tests of what an append may hold. */
+/** Tests of the limits on appends. */
 @NullMarked
 package dev.trimaran.events.core.append;
 

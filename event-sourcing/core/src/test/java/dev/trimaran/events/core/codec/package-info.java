@@ -1,4 +1,4 @@
-/** Tests of the bytes of commands. */
+/** Tests of command encoding. */
 @NullMarked
 package dev.trimaran.events.core.codec;
 

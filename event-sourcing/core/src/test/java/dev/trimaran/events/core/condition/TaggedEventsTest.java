@@ -39,7 +39,7 @@ final class TaggedEventsTest {
     return new EventQuery(items);
   }
 
-  /** Names that are kept, and such as are too long for it. */
+  /** Returns a name that is either short enough to be stored in full, or too long for that. */
   private static String name(String prefix, int number) {
     return prefix + number + "-".repeat(number % 2 * 200);
   }

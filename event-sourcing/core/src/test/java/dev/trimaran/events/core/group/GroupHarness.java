@@ -22,7 +22,7 @@ final class GroupHarness {
   final List<GroupEvent> parkedStream = new ArrayList<>();
   final List<GroupCheckpoint> checkpoints = new ArrayList<>();
 
-  /** What each consumer has and did not answer, in order. */
+  /** The unacknowledged messages of each consumer, in order. */
   final Map<Long, List<GroupEffect.Deliver>> with = new LinkedHashMap<>();
 
   final List<GroupEffect.Deliver> delivered = new ArrayList<>();
@@ -32,14 +32,14 @@ final class GroupHarness {
   final List<String> parkedFor = new ArrayList<>();
   final Map<Long, Integer> buffers = new HashMap<>();
 
-  /** Effects that wait for their answer, when they are not answered at once. */
+  /** Effects that have not completed yet, if they do not complete immediately. */
   final List<GroupEffect> pending = new ArrayList<>();
 
   boolean answersAtOnce = true;
   long parkedFirst;
   long now;
 
-  /** When events that are appended are recorded. */
+  /** The timestamp of newly appended events. */
   long created;
 
   Group group;
@@ -52,7 +52,7 @@ final class GroupHarness {
     step(new GroupInput.Tick());
   }
 
-  /** Begins anew from what is durable, as another leader does. */
+  /** Restarts the group from its durable state, as a new leader does. */
   void restart() {
     group = begin();
     with.clear();
@@ -140,12 +140,12 @@ final class GroupHarness {
     step(new GroupInput.Tick());
   }
 
-  /** What a consumer has and did not answer. */
+  /** Returns a consumer's unacknowledged messages. */
   List<GroupEffect.Deliver> has(long consumer) {
     return with.getOrDefault(consumer, List.of());
   }
 
-  /** Places delivered to a consumer, ever. */
+  /** Returns the positions of all messages ever delivered to a consumer. */
   List<Long> placesOf(long consumer) {
     return delivered.stream()
         .filter(deliver -> deliver.consumer() == consumer)

@@ -16,8 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Consumers that come, go, acknowledge, refuse and fall asleep, leaders that change, answers that
- * take their time: every event is acknowledged, skipped or parked, and no consumer has more
+ * Consumers connect, disconnect, ack, nack and stall, while leaders change and responses are
+ * delayed. Every event must be acknowledged, skipped or parked, and no consumer may hold more
  * messages than fit into its buffer.
  */
 final class GroupPropertyTest {
@@ -25,7 +25,7 @@ final class GroupPropertyTest {
   private static final int SEEDS = 200;
   private static final int STEPS = 400;
 
-  /** Events that a consumer has settled, by their places in the stream. */
+  /** The stream positions of the events that a consumer has handled. */
   private final Set<Long> handled = new HashSet<>();
 
   private long consumers = 100;
@@ -60,9 +60,7 @@ final class GroupPropertyTest {
     play(seed);
   }
 
-  /**
-   * At least once, whatever happens to consumers and leaders, is what the checkpoint stands for.
-   */
+  /** The checkpoint must guarantee at-least-once delivery despite consumer and leader failures. */
   @Test
   void detectsACheckpointThatSkipsUnhandledMessages() {
     int found = 0;
@@ -101,7 +99,7 @@ final class GroupPropertyTest {
     assertThat(end.settled()).isEqualTo(shell.stream.size() - 1L);
   }
 
-  /** All up to a durable checkpoint was handled, or is among the parked. */
+  /** Every event up to a durable checkpoint must have been handled or parked. */
   private void checkpointIsSound(GroupHarness shell, long seed) {
     if (shell.checkpoints.isEmpty()) {
       return;
@@ -168,7 +166,7 @@ final class GroupPropertyTest {
     return all.get(random.nextInt(all.size()));
   }
 
-  /** One effect that waits is done, or fails. */
+  /** Completes or fails one pending effect. */
   private static void answerShell(GroupHarness shell, SplittableRandom random) {
     if (shell.pending.isEmpty()) {
       return;
@@ -192,7 +190,7 @@ final class GroupPropertyTest {
     }
   }
 
-  /** A consumer answers one of its messages; now and then it answers what it had long ago. */
+  /** A consumer acks or nacks a message, sometimes one that it received long ago. */
   private void answerGroup(GroupHarness shell, SplittableRandom random) {
     if (shell.with.isEmpty()) {
       return;
@@ -213,7 +211,8 @@ final class GroupPropertyTest {
     NackAction action = NackAction.values()[random.nextInt(4)];
     shell.answered(consumer, ids);
     if (action == NackAction.SKIP) {
-      // Counts only if it still was that consumer's: acknowledge so that the test knows.
+      // This only counts if the consumer still owns the message, so ack it to make the outcome
+      // certain.
       handled.add(origin(event));
       shell.ackIds(consumer, ids);
       return;

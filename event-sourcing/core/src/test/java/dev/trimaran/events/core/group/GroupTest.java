@@ -116,7 +116,7 @@ final class GroupTest {
     assertThat(pinned.delivered).hasSize(2);
   }
 
-  // ---- row 12: nack storm
+  // ---- nack storm
 
   @Test
   void parksMessagesAfterRepeatedNacks() {
@@ -166,7 +166,7 @@ final class GroupTest {
         .isEqualTo(new GroupEffect.WriteCheckpoint(new GroupCheckpoint(0, Map.of())));
   }
 
-  // ---- row 12: timeouts and late acks
+  // ---- timeouts and late acks
 
   @Test
   void redeliversAfterATimeoutAndAcceptsALateAck() {
@@ -219,7 +219,7 @@ final class GroupTest {
     assertThat(shell.group.measure(shell.now).inFlight()).isEqualTo(1);
   }
 
-  // ---- row 12: retry counts survive
+  // ---- retry counts survive
 
   @Test
   void retryCountsSurviveARestart() {
@@ -251,7 +251,7 @@ final class GroupTest {
     assertThat(shell.checkpoints.getLast().retries()).containsEntry(29L, 1);
   }
 
-  // ---- row 12: the checkpoint
+  // ---- the checkpoint
 
   @Test
   void theCheckpointStaysBeforeTheFirstUnacknowledgedMessage() {
@@ -298,7 +298,7 @@ final class GroupTest {
         .contains(new GroupEffect.WriteCheckpoint(new GroupCheckpoint(1_499, Map.of())));
   }
 
-  // ---- what else
+  // ---- duplicate IDs, buffers and statistics
 
   @Test
   void deliversEventsWithTheSameIdOneAtATime() {

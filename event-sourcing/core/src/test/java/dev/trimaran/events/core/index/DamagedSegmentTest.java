@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Row 20 of the failure catalogue, the bytes' side: torn, flipped, another's. */
+/** Detects segments that are torn, have flipped bits, or belong to another log. */
 final class DamagedSegmentTest {
 
   private final SampleLog log = new SampleLog(11, 100, 3000, 40);

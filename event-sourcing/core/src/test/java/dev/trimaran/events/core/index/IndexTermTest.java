@@ -10,7 +10,7 @@ import dev.trimaran.testsupport.Growth;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** By what an event is found. */
+/** Tests the terms under which an event is indexed. */
 final class IndexTermTest {
 
   @Test
@@ -54,8 +54,8 @@ final class IndexTermTest {
   }
 
   /**
-   * Names are the clients' to choose, and many of one hash are easily found. The table of an open
-   * segment stays quick only when its keys have an order.
+   * Clients choose the names, and hash collisions are easy to find. The table of an open segment
+   * stays fast only if its keys are comparable.
    */
   @Test
   void indexesCollidingTagsInLinearTime() {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Matches of open and sealed segments beside a list of events that are each asked. */
+/** Compares the query matches of open and sealed segments with a linear scan. */
 @Tag("slow")
 final class MatchesPropertyTest {
 

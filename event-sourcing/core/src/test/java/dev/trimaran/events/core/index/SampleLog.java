@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A random log: its index, and the same kept naively. */
+/** A random log with its index, and a naive model of that index. */
 final class SampleLog {
 
   record Event(long position, EventLocation place, long hash, List<IndexTerm> terms) {}
@@ -62,7 +62,7 @@ final class SampleLog {
     return terms;
   }
 
-  /** Times that go back now and then. */
+  /** Timestamps sometimes go backward. */
   static long created(EventLocation place) {
     return place.entry() ^ 7;
   }

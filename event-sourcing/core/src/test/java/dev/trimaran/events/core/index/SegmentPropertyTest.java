@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Open and sealed segments beside a list that is searched from end to end. */
+/** Compares open and sealed segments with a linear search of a list. */
 @Tag("slow")
 final class SegmentPropertyTest {
 

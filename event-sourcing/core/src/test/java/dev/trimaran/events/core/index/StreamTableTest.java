@@ -11,7 +11,7 @@ class StreamTableTest {
 
   private static final int STREAMS = 10_000;
 
-  /** How many places there are at which some of the hashes begin to look for their slots. */
+  /** Returns the number of distinct slots at which the hashes start probing. */
   private static long places(long secret, LongUnaryOperator hashes) {
     var table = new StreamTable(Segment.MAX_EVENTS, secret);
     return LongStream.range(0, STREAMS)
@@ -21,7 +21,7 @@ class StreamTableTest {
         .count();
   }
 
-  /** Names of such hashes are found quickly: the hash is known, and has no secret. */
+  /** Names with similar hashes are easy to find, because the hash function has no secret key. */
   @Test
   void spreadsSimilarHashesAcrossSlots() {
     // The seed is fixed, because multiplicative hashing spreads keys well only for most secrets.

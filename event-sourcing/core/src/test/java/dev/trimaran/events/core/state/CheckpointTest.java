@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A checkpoint is of one moment, whenever its pieces are asked for. */
+/** A checkpoint is a point-in-time snapshot, regardless of when its pieces are read. */
 final class CheckpointTest {
 
   private final StateHarness story = new StateHarness();
@@ -72,7 +72,9 @@ final class CheckpointTest {
     }
   }
 
-  /** Until the first command of a later version a node may go back to the first release. */
+  /**
+   * A node can be downgraded to the first release until it applies a command of a later version.
+   */
   @Test
   void keepsTheOldCheckpointFormatForVersionOneCommands() {
     story.version = CommandVersion.FIRST;

@@ -12,7 +12,7 @@ import dev.trimaran.events.core.model.StreamAppend;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Each command is judged by the rules of its version, whatever came before it. */
+/** Each command follows the rules of its own version, regardless of earlier commands. */
 final class CommandVersionsTest {
 
   private static final String REFUSED = "refused";
@@ -23,7 +23,7 @@ final class CommandVersionsTest {
     return ExpectedRevision.exactly(revision);
   }
 
-  /** What became of an append to one stream: its revisions, and whether it was a repetition. */
+  /** Describes the result of an append: its revisions, and whether it was a retry. */
   private String append(ExpectedRevision expected, long... ids) {
     if (!(story.append("a", expected, ids) instanceof CommandResult.Written written)) {
       return REFUSED;
@@ -32,7 +32,7 @@ final class CommandVersionsTest {
     return (written.repeated() ? "again " : "new ") + to.first() + "-" + to.last();
   }
 
-  /** An event may come again: what counts is whether it is where it was to be. */
+  /** An event ID may be reused. It marks a retry only directly after the expected revision. */
   @Test
   void recognizesARetryOnlyDirectlyAfterItsExpectedRevision() {
     assertThat(append(ExpectedRevision.NO_STREAM, 1, 2)).isEqualTo("new 0-1");
@@ -78,7 +78,9 @@ final class CommandVersionsTest {
     story.apply(new EventCommand.Import(0, List.of(event)));
   }
 
-  /** Logs of the first release: their positions are what clients have kept. */
+  /**
+   * Logs of the first release must replay to the same positions, because clients have stored them.
+   */
   @Test
   void versionOneCommandsKeepTheirDeduplicationRules() {
     story.version = CommandVersion.FIRST;

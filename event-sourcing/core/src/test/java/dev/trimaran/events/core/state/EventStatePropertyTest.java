@@ -26,7 +26,7 @@ final class EventStatePropertyTest {
   private static final int STREAMS = 6;
   private static final int SEEDS = 20;
 
-  /** A stream as the model has it. */
+  /** The model of a stream. */
   private static final class Model {
     final List<Long> ids = new ArrayList<>();
     StreamState.Kind kind = StreamState.Kind.ABSENT;
@@ -83,7 +83,7 @@ final class EventStatePropertyTest {
     play(seed, new StateHarness());
   }
 
-  /** The same with each known bug, which the comparison finds. */
+  /** The comparison with the model must detect each planted bug. */
   @ParameterizedTest
   @CsvSource({
     "CHECK_NOT_ATOMIC, acceptance of",
@@ -142,7 +142,7 @@ final class EventStatePropertyTest {
     }
   }
 
-  /** What took effect is sent again, as it was, or a part of it to another stream. */
+  /** Resends a successful append unchanged, or sends a part of it to another stream. */
   private void repeat(
       SplittableRandom random,
       StateHarness story,

@@ -72,7 +72,7 @@ final class EventStateTest {
     assertThat(story.log).hasSize(1);
   }
 
-  /** Row 6: decisions on what others write. */
+  /** Conditional appends. */
   @Nested
   final class ConditionsOfADynamicConsistencyBoundary {
 
@@ -151,7 +151,7 @@ final class EventStateTest {
     }
   }
 
-  /** Row 7: an append that is sent again. */
+  /** Retried appends. */
   @Nested
   final class DuplicateAppends {
 
@@ -224,7 +224,7 @@ final class EventStateTest {
     }
   }
 
-  /** Row 8: deletes. */
+  /** Deletes. */
   @Nested
   final class Deletes {
 
@@ -280,7 +280,7 @@ final class EventStateTest {
     }
   }
 
-  /** Events of several streams in an order of their own, with guards of the same streams. */
+  /** Interleaves the events of several streams, with revision checks on the same streams. */
   @Test
   void aCommandMayWriteToOneStreamSeveralTimes() {
     StreamAppend[] writes = {
@@ -327,7 +327,7 @@ final class EventStateTest {
     assertThat(((CommandResult.Refused) result).violations()).hasSize(streams);
   }
 
-  /** Row 22: names. */
+  /** Case, Unicode normalization and whitespace all distinguish stream names. */
   @Test
   void comparesStreamNamesExactly() {
     String longest = "n".repeat(64 << 10);
@@ -355,7 +355,7 @@ final class EventStateTest {
     }
   }
 
-  /** Row 28: one check of many fails. */
+  /** Some checks of a multi-stream append fail. */
   @Test
   void allViolationsAreListedAndNothingIsWritten() {
     story.append("a", ANY, 1);

@@ -112,7 +112,7 @@ final class ScavengePropertyTest {
     }
   }
 
-  /** What readers of streams do not see now, with a mercy for the last event of a live stream. */
+  /** The events that stream reads currently hide, except for the last event of a live stream. */
   private Set<Line> hidden() {
     Set<Line> hidden = new HashSet<>();
     for (Line line : life.events) {

@@ -28,7 +28,7 @@ final class StateHarness {
   private final Set<PlantedBug> bugs;
   EventState state;
 
-  /** Of the commands that follow. */
+  /** The version in which subsequent commands are encoded. */
   int version = CommandVersion.LATEST;
 
   final List<String> log = new ArrayList<>();
@@ -103,7 +103,7 @@ final class StateHarness {
     }
   }
 
-  /** What a node would know after a restart from a checkpoint. */
+  /** Simulates a restart from a checkpoint. */
   void restart() {
     var restored = empty();
     int piece = 0;

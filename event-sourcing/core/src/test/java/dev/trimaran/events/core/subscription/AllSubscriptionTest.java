@@ -77,7 +77,7 @@ final class AllSubscriptionTest {
     assertThat(received).containsExactly("live -1", "event 0", "event 1");
   }
 
-  /** Row 3: a sparse filter still advances, and its checkpoint passes no match. */
+  /** A sparse filter still advances, and its checkpoint never skips a match. */
   @Test
   void aSparseFilterReportsProgressWithCheckpoints() {
     append(70, "other");
@@ -90,7 +90,7 @@ final class AllSubscriptionTest {
         .containsExactly("checkpoint 31", "checkpoint 63", "event 70", "checkpoint 79", "live 79");
   }
 
-  /** Row 4: in history a checkpoint has history's position, not that of the log's end. */
+  /** During catch-up, a checkpoint must not jump to the end of the log. */
   @Test
   void aCheckpointDuringCatchUpReportsTheReadPosition() {
     append(200, "other");
@@ -99,7 +99,7 @@ final class AllSubscriptionTest {
     assertThat(received).containsExactly("checkpoint 109");
   }
 
-  /** Row 5: events are ordered by position, whatever their clocks showed. */
+  /** A clock jump must not reorder events. */
   @Test
   void ordersEventsByPositionRegardlessOfTimestamps() {
     append(3, "wanted");
@@ -125,7 +125,7 @@ final class AllSubscriptionTest {
     return Seeds.range(8);
   }
 
-  /** Row 2: from history to live under load, pages of any size: nothing lost, nothing twice. */
+  /** The switch to live events must not lose or duplicate events, with any page size. */
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Tag("seeded")

@@ -1,4 +1,4 @@
-/** Tests of subscriptions, pages cut at random. */
+/** Tests of subscriptions, with random page sizes. */
 @NullMarked
 package dev.trimaran.events.core.subscription;
 
