@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Row 20 for backups: torn, damaged, missing and foreign files are recognized. */
+/** Tests backups, including the detection of torn, corrupt, missing and foreign files. */
 class BackupTest {
 
   private static final long CLUSTER = 7;
@@ -35,7 +35,7 @@ class BackupTest {
     return new ArchivedEntry(index, 1 + index / 10, (int) (index % 3), data);
   }
 
-  /** Adds entries up to one, and ends the run where that is wanted. */
+  /** Adds entries up to the given index, and optionally marks the backup as complete. */
   private void add(long last, boolean finish) throws IOException {
     try (BackupWriter writer = Backup.open(directory).write(PART_BYTES)) {
       while (writer.lastIndex() < last) {
@@ -167,7 +167,7 @@ class BackupTest {
   }
 
   @Test
-  void oneRunAtATime() throws IOException {
+  void rejectsASecondConcurrentWriter() throws IOException {
     add(3, true);
     try (BackupWriter first = Backup.open(directory).write(PART_BYTES)) {
       assertThat(first.lastIndex()).isEqualTo(3);

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DnsChannelsTest {
   @ParameterizedTest
   @ValueSource(strings = {"[::1]:2113", "shop_events_1:2113"})
-  void accepts(String address) {
+  void usesAValidAddressAsTheChannelAuthority(String address) {
     assertThat(
             DnsChannels.builder(address, InsecureChannelCredentials.create())
                 .build()
