@@ -43,19 +43,19 @@ class DeploymentContractIT {
   private final List<Paid> receipts = new CopyOnWriteArrayList<>();
 
   @Test
-  void inMemory() throws Exception {
+  void deploysAnUpcasterOnTheInMemoryLog() throws Exception {
     deploy(new MemoryEventLog());
   }
 
   @Test
-  void onTheEmbeddedStore(@TempDir Path directory) throws Exception {
+  void deploysAnUpcasterOnTheEmbeddedStore(@TempDir Path directory) throws Exception {
     try (var log = EmbeddedEvents.start(directory)) {
       deploy(log);
     }
   }
 
   @Test
-  void onPostgres(@TempDir Path directory) throws Exception {
+  void deploysAnUpcasterOnPostgres(@TempDir Path directory) throws Exception {
     try (var server = PostgresServer.start(directory, FreePorts.pick(), "fsync=off");
         var pool = new HikariDataSource()) {
       pool.setJdbcUrl(server.url());

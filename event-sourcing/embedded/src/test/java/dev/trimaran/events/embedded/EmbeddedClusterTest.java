@@ -54,7 +54,7 @@ class EmbeddedClusterTest {
             List.of());
     assertThat(log.append(Append.to("s-1", expected, List.of(event))))
         .isInstanceOf(AppendResult.Written.class);
-    // From whichever node: what was acknowledged is there.
+    // Acknowledged events must be readable from any node.
     assertThat(log.read(Read.stream("s-1")).last()).isEqualTo(revision);
   }
 }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Starting, stopping, and what is left. */
+/** Tests startup, shutdown and the release of resources. */
 class EmbeddedLifeTest {
 
   @TempDir Path directory;

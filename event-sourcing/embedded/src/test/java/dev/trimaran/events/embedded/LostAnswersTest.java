@@ -143,7 +143,7 @@ class LostAnswersTest {
     assertThat(calls).hasValue(1);
   }
 
-  // ---- what is taken away
+  // ---- deletion and truncation
 
   private static Append append(ExpectedRevision expected, ProposedEvent... events) {
     return Append.to("s-1", expected, List.of(events));
@@ -155,7 +155,7 @@ class LostAnswersTest {
         .toList();
   }
 
-  /** Loses the answer of one call, and has others do something before the next one. */
+  /** Drops the response to one call, and runs another client's action before the next call. */
   private static BooleanSupplier losing(int lost, Runnable others) {
     var calls = new AtomicInteger();
     return () -> {

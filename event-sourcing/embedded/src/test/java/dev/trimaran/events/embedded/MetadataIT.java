@@ -90,7 +90,7 @@ class MetadataIT {
 
   /** One test covers all paths, because a cluster takes a second to start. */
   @Test
-  void passesThroughWritersAndWorkers() throws Exception {
+  void metadataPropagatesThroughWritersAndWorkers() throws Exception {
     ACME.call(() -> store.append("orders", ExpectedRevision.ANY, List.of(new Placed("c1"))));
     store.append("orders", ExpectedRevision.ANY, List.of(new Placed("c2")));
     EventStore sourced =
