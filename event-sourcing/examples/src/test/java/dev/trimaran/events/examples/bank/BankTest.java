@@ -38,7 +38,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A bank, from the rules of one account to money on its way between two. */
+/** Tests a bank, from the rules of one account to transfers between accounts. */
 class BankTest {
 
   private static final JsonEvents EVENTS = JsonEvents.of(AccountEvent.class);
@@ -141,7 +141,7 @@ class BankTest {
     assertThat(lines).containsExactly("opened by ada 0", "paid in 100", "taken out -30");
   }
 
-  // ---- for as long as the bank exists
+  // ---- compatibility with stored events
 
   @Test
   void allStoredEventVersionsRemainReadable() {

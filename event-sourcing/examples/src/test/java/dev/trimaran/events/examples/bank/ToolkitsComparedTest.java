@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The page that compares toolkits has the sizes of the bank accounts as they are. */
+/** Checks the code sizes on the page that compares toolkits against the sources. */
 class ToolkitsComparedTest {
 
   private static final Path TOOLKITS = Path.of("../../testing/benchmarks/src/toolkits");
@@ -23,7 +23,7 @@ class ToolkitsComparedTest {
               + "|\\w+,(?=[^}]*} from '@event-driven-io/)");
 
   @Test
-  void linesAndNamesAreCounted() throws IOException {
+  void theComparisonPageHasCurrentLineAndImportCounts() throws IOException {
     List<String> programs =
         List.of(
             Files.readString(

@@ -16,7 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
-/** Rules over a course and a student hold, whoever else enrols at the same time. */
+/** Rules that span a course and a student hold under concurrent enrollments. */
 class EnrolmentTest {
 
   private final EventStore store = EventStore.over(new MemoryEventLog(), CourseEvent.JSON);

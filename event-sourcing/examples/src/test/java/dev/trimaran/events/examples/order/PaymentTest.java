@@ -17,7 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-/** Weeks of waiting for money, in no time. */
+/** Tests payment deadlines by advancing the clock. */
 class PaymentTest {
 
   private final ManualClock clock = new ManualClock(Instant.parse("2026-03-01T09:00:00Z"));
