@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Row 23: the largest and the smallest events, on real files and sockets. */
+/** The largest and the smallest events, on real files and sockets. */
 class EventNodeOnFilesTest {
 
   private static final int LARGEST = EventLimits.DEFAULTS.eventBytes();
@@ -55,7 +55,7 @@ class EventNodeOnFilesTest {
         0, List.of(new StreamAppend(stream, ExpectedRevision.ANY, events)), null);
   }
 
-  /** A slow disk may take longer than an answer is waited for: the same ids are sent again. */
+  /** A request can time out on a slow disk, so it is retried with the same event IDs. */
   private static CompletableFuture<CommandResult> written(EventNode node, EventCommand command) {
     return node.writer()
         .write(command)

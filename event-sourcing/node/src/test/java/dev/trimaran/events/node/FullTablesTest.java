@@ -102,7 +102,7 @@ class FullTablesTest {
   }
 
   @Test
-  void rejectsEveryKindOfGrowthAndNothingElse() throws IOException {
+  void rejectsOnlyWritesThatWouldGrowTheTables() throws IOException {
     try (NodeOnFiles running = start(SHARE)) {
       EventNode node = running.node();
       EventCommand tagged = append("a", event("t", DATA, "k:1"));

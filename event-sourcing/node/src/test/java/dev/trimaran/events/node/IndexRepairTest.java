@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Row 20 while the node runs: an index file that rots is made again, and reads come back. */
+/** A running node rebuilds a corrupt index file, after which reads succeed again. */
 @Tag("slow")
 class IndexRepairTest {
 

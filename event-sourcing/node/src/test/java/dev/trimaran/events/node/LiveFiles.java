@@ -10,14 +10,14 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Looks at the files of a node that runs, and so drops and renames some at any moment. */
+/** Lists the files of a running node, which may delete or rename them at any time. */
 public final class LiveFiles {
 
   private LiveFiles() {}
 
   /**
-   * The files below a directory, in order, each with its bytes. {@link Files#walk} fails when one
-   * vanishes between its name and its attributes.
+   * Returns the files below a directory, in order, with their sizes. {@link Files#walk} fails if a
+   * file is deleted before its attributes are read.
    */
   public static Map<Path, Long> below(Path root) throws IOException {
     Map<Path, Long> sizes = new TreeMap<>();

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An applier that dies within a batch leaves the machine locked. */
+/** An applier that fails within a batch leaves the state machine locked. */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class StoppedWithinBatchTest {
 
@@ -49,12 +49,12 @@ final class StoppedWithinBatchTest {
           () -> node.heads().head("$scavenges").state().revision() >= NOTES - 1);
       beginBatch(node);
       Await.until("the scavenger waits for the batch", StoppedWithinBatchTest::scavengerWaits);
-      node.raft().shutdown(); // as after a fault: nobody waits for the end
+      node.raft().shutdown(); // does not wait, as after a fault
       assertThat(node.heads().streamCount()).isPositive();
     }
   }
 
-  /** Applies a command as the applier does, and leaves it at that. */
+  /** Applies a command as the applier does, but does not finish the batch. */
   private static void beginBatch(EventNode node) {
     var event =
         new ProposedEvent(

@@ -14,7 +14,9 @@ import dev.trimaran.testsupport.Growth;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What messages ask for, which is found out before it is known whether the caller may have it. */
+/**
+ * Tests the permissions that requests require. They are computed before the caller is authorized.
+ */
 final class RequiredRightTest {
 
   private static final int STREAMS = 50_000;

@@ -11,7 +11,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** What a call was answered, one after the other. */
+/** Collects the responses to a call, in order. */
 final class Answers<T> implements StreamObserver<T> {
 
   private sealed interface Answer<T> {
@@ -49,14 +49,14 @@ final class Answers<T> implements StreamObserver<T> {
     };
   }
 
-  /** The call ends well. */
+  /** Expects the call to complete successfully. */
   void end() {
     if (!(take() instanceof Answer.End<T>(Throwable failure)) || failure != null) {
       throw new AssertionError("it did not end well");
     }
   }
 
-  /** The call ends with a failure. */
+  /** Expects the call to fail. */
   StatusRuntimeException failure() {
     if (take() instanceof Answer.End<T>(StatusRuntimeException failure)) {
       return failure;
@@ -68,7 +68,7 @@ final class Answers<T> implements StreamObserver<T> {
     return failure().getStatus().getCode();
   }
 
-  /** A word of a failure's trailers. */
+  /** Returns the value of a failure's trailer. */
   static @Nullable String trailer(StatusRuntimeException failure, String name) {
     Metadata trailers = failure.getTrailers();
     return trailers == null

@@ -79,22 +79,22 @@ final class ApiFixture implements AutoCloseable {
   final ManagedChannel channel;
   final CallMemory memory;
 
-  /** Whether this node says that it leads; else another one does. */
+  /** Whether this node reports itself or another node as the leader. */
   volatile boolean leads = true;
 
-  /** What callers may see. */
+  /** The streams that callers may read. */
   volatile ReadPermission readRight = stream -> true;
 
-  /** What groups cannot read at the moment. */
+  /** The streams that groups currently fail to read. */
   volatile Predicate<String> unreadable = unused -> false;
 
   /** Messages that services gave to gRPC, of all calls. */
   final AtomicInteger sent = new AtomicInteger();
 
-  /** Who gave gRPC the latest of them. */
+  /** The thread that passed the latest message to gRPC. */
   volatile @Nullable Thread sender;
 
-  /** Runs when a service waits for this node to catch up; it stands for what the node then gets. */
+  /** Runs when a service waits for this node to catch up, to simulate the entries that arrive. */
   volatile Runnable catchingUp = () -> {};
 
   private volatile UnaryOperator<EventWriter> writing = writer -> writer;
@@ -278,7 +278,7 @@ final class ApiFixture implements AutoCloseable {
     return node;
   }
 
-  /** From now on writes go another way. */
+  /** Intercepts subsequent writes. */
   void writing(UnaryOperator<EventWriter> way) {
     writing = way;
   }

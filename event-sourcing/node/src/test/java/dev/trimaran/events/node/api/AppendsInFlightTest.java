@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The one timer of a call's appends. */
+/** Tests the timer that all appends of a call share. */
 final class AppendsInFlightTest {
 
   private final BlockingQueue<Long> received = new LinkedBlockingQueue<>();
@@ -71,7 +71,7 @@ final class AppendsInFlightTest {
     assertThat(received).isEmpty();
   }
 
-  /** Else the timer would keep the call in memory until then. */
+  /** Otherwise the timer would keep the call in memory until the deadline. */
   @Test
   @Tag("slow")
   void aCanceledTimerDoesNotFire() throws InterruptedException {

@@ -47,7 +47,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Backups of a log that is scavenged meanwhile, and what a new node makes of them. */
+/** Backs up a log while it is scavenged, and restores the backup on a new node. */
 @Tag("slow")
 class BackupServiceTest {
 
@@ -82,7 +82,7 @@ class BackupServiceTest {
     }
   }
 
-  /** What is told of all events; of their data a hash. */
+  /** Describes all events, with a hash in place of their data. */
   private static List<String> all(EventNode node) throws IOException {
     return node.reader().readAll(0, Direction.FORWARDS, 1000, Integer.MAX_VALUE).events().stream()
         .map(BackupServiceTest::describe)
@@ -184,7 +184,7 @@ class BackupServiceTest {
     }
   }
 
-  /** What readers see of a stream and of its metadata. */
+  /** Returns the visible events of a stream and of its metadata stream. */
   private static List<String> stream(EventNode node) throws IOException {
     List<String> received = new ArrayList<>();
     for (String stream : List.of("s-0", "$$s-0")) {
@@ -213,7 +213,7 @@ class BackupServiceTest {
         .isInstanceOf(CommandResult.Written.class);
   }
 
-  /** All but the last event of a stream goes, and the rights that its metadata had. */
+  /** Removes all but the last event of a stream, and the ACL in its metadata. */
   private static void truncateAndScavenge(EventNode node) {
     metadata(node, 2, "{\"$acl\":{\"$r\":\"ann\"},\"$maxCount\":1}");
     String id = node.scavenging().start().id();

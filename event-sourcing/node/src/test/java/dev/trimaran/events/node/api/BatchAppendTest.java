@@ -233,7 +233,7 @@ final class BatchAppendTest {
                 .unpack(MaximumAppendSizeExceeded.class)
                 .getMaxAppendSize())
         .isEqualTo(ApiFixture.LIMITS.appendBytes());
-    // Two that are open at once share the room.
+    // Two unfinished appends share the size limit.
     for (int i = 0; i < 5; i++) {
       var part = part(2 + i % 2, 0).addProposedMessages(message(1 << 20));
       call.onNext(i < 2 ? part.setOptions(ANY).build() : part.build());
@@ -308,7 +308,7 @@ final class BatchAppendTest {
       assertThat(answer.getCorrelationId()).isEqualTo(id(id));
       assertThat(answer.getError().getDetails().is(Timeout.class)).isTrue();
     }
-    // What becomes of them later is told to nobody, and the call goes on.
+    // Their late results are discarded, and the call stays open.
     assertThat(writes).hasSize(3);
     writes.forEach(write ->
         write.completeExceptionally(new RaftException(RaftException.Reason.NO_LEADER, "late")));
@@ -338,7 +338,7 @@ final class BatchAppendTest {
     assertThat(answers.failureCode()).isEqualTo(Status.Code.UNAVAILABLE);
   }
 
-  /** Nothing else that a client of this call reads has room for the reason. */
+  /** The call's status is the only field in which clients would see the reason. */
   @Test
   void aFullDiskFailsTheCallWithTheReason() {
     failing(RaftException.Reason.DISK_FULL);

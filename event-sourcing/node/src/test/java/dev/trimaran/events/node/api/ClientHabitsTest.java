@@ -35,8 +35,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What clients that are not among our tests send, and the words by which they know errors: those of
- * Python ({@code kurrentdbclient}, {@code esdbclient}) and Emmett.
+ * Tests the requests and error texts that other clients depend on: Python's {@code kurrentdbclient}
+ * and {@code esdbclient}, and Emmett. These clients are not run here.
  */
 final class ClientHabitsTest {
 

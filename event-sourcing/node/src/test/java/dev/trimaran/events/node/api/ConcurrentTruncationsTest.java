@@ -25,7 +25,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A stream is truncated while somebody else truncates or deletes it. */
+/** A stream is truncated while another client truncates or deletes it. */
 final class ConcurrentTruncationsTest extends GroupsCase {
 
   @BeforeEach
@@ -47,7 +47,7 @@ final class ConcurrentTruncationsTest extends GroupsCase {
   }
 
   /**
-   * Truncates the stream; the rival is quicker once all is read, and before anything is written.
+   * Truncates the stream, and runs a competing action between the truncation's reads and its write.
    */
   private void truncate(long before, Runnable rival) {
     var node = groups.node.node();

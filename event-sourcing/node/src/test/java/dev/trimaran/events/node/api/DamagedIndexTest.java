@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Row 20 for clients: an error sends them to another node, or asks them to try again later. */
+/** A damaged index causes an error that lets clients retry later or on another node. */
 final class DamagedIndexTest {
 
   /** More than the node keeps open. */

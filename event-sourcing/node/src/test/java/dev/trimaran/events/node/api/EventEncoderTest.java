@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is written by hand is what protobuf's own classes read and would have written. */
+/** The custom encoder must be compatible with protobuf's generated classes. */
 class EventEncoderTest {
 
   private static RecordedEvent event(SplittableRandom random) {

@@ -34,7 +34,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** Persistent subscriptions on one node, as a client of the bare protocol has them. */
+/** Accesses the persistent subscriptions of one node through plain gRPC stubs. */
 final class GroupClients implements AutoCloseable {
 
   static final Empty EMPTY = Empty.getDefaultInstance();
@@ -154,7 +154,7 @@ final class GroupClients implements AutoCloseable {
         .getSubscriptionInfo();
   }
 
-  /** Asks until it is so. */
+  /** Polls until the condition holds. */
   SubscriptionInfo until(String stream, Predicate<SubscriptionInfo> so) {
     return Await.that("the group reaches the expected state").until(() -> info(stream), so);
   }
@@ -218,7 +218,7 @@ final class GroupClients implements AutoCloseable {
     return event.hasLink() ? event.getLink().getId() : event.getEvent().getId();
   }
 
-  /** The end of a call, which may receive more events before. */
+  /** Waits for the call to end. More events may arrive first. */
   static StatusRuntimeException failureAfterMessages(Consumer consumer) {
     consumer.next();
     return consumer.answers.failure();

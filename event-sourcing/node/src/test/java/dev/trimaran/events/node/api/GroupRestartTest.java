@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What one life of a group leaves to the next, and what becomes of a change that was cut off. */
+/** Tests restarted and recreated groups, and changes with an unknown outcome. */
 @Tag("slow")
 final class GroupRestartTest extends GroupsCase {
 
@@ -52,7 +52,10 @@ final class GroupRestartTest extends GroupsCase {
     assertThat(groups.connect("t", 1).numbers(1)).containsExactly(0L);
   }
 
-  /** Checkpoints are written late; completes with the first when it is asked for, and written. */
+  /**
+   * Delays checkpoint writes. The futures complete when the first is requested and when it is
+   * written.
+   */
   private void delayCheckpoints(CompletableFuture<Void> asked, CompletableFuture<Void> written) {
     Executor later = CompletableFuture.delayedExecutor(300, TimeUnit.MILLISECONDS);
     groups.node.writing(writer ->

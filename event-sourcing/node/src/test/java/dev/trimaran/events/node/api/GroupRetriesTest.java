@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Counts of retries that are more than an event of the store has room for. */
+/** Tests retry counts that do not all fit into one checkpoint event. */
 final class GroupRetriesTest {
 
   private static final int MESSAGES = 300;

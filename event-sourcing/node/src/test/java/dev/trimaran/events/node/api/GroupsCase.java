@@ -6,7 +6,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What tests of persistent subscriptions begin with: a new node for each, and its clients. */
+/** Gives each test of persistent subscriptions a new node and its clients. */
 abstract class GroupsCase {
 
   GroupClients groups;

@@ -33,9 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Requests that the store cannot honor fail, and say so in KurrentDB's words. Tests share one node.
- */
+/** Requests that the store cannot honor fail with KurrentDB's error texts. Tests share one node. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class HonestAnswersTest {
 

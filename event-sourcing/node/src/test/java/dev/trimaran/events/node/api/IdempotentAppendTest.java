@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Appends that are sent again after more events than the state remembers by their ids. */
+/** Tests appends that are retried after their IDs have left the deduplication window. */
 final class IdempotentAppendTest {
 
   private static final Class<CommandResult.Refused> REFUSED = CommandResult.Refused.class;

@@ -36,7 +36,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Streams that are read from the index: what was written to one could not be read there. */
+/**
+ * Streams that are served from the index are read-only, because reads would not return appended
+ * events.
+ */
 final class IndexedNamesTest {
 
   private static final Empty EMPTY = Empty.getDefaultInstance();
@@ -144,7 +147,7 @@ final class IndexedNamesTest {
         fixture.refused(fixture.records("a").addChecks(check(name, -1)));
     assertThat(checked.getStatus().getCode()).isEqualTo(Status.Code.INVALID_ARGUMENT);
     assertThat(fixture.all()).isEmpty();
-    // Their metadata, and what only looks like them, are streams like others.
+    // Their metadata streams, and streams with similar names, are ordinary streams.
     fixture.append(fixture.records("$$" + name, "$" + name.substring(1, 3) + "x", "$idx-x"));
     assertThat(fixture.all()).hasSize(3);
   }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is read on the thread that serves connections, which may not wait. */
+/** Tests which reads run on the event loop, which must not block. */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class InlineReadTest {
 
@@ -40,7 +40,7 @@ final class InlineReadTest {
     fixture.close();
   }
 
-  /** Knows whether it was answered. */
+  /** Records whether a response arrived. */
   private static final class Client extends SilentObserver<PackedMessages> {
 
     private boolean answered;

@@ -12,10 +12,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Pages of {@code $all} from the end on, with KurrentDB's Java client. */
+/** Pages backward through {@code $all} with KurrentDB's Java client. */
 final class KurrentBackwardsTest extends KurrentCase {
 
-  /** A position read backwards is not told again: else pages of one would never end. */
+  /**
+   * A backward read excludes its start position. Otherwise, pages of one event would never advance.
+   */
   @Test
   void pagingBackwardThroughTheAllStreamStopsAtTheStart() {
     get(fixture.append("s", StreamState.any(), 0, 5));

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What tests of KurrentDB's Java client begin with: a new node for each, and a client of it. */
+/** Gives each test a new node and a KurrentDB Java client. */
 abstract class KurrentCase {
 
   KurrentFixture fixture;

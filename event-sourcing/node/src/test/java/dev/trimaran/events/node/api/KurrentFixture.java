@@ -51,12 +51,12 @@ final class KurrentFixture implements AutoCloseable {
     }
   }
 
-  /** Connects once more, with settings as a connection string has them. */
+  /** Opens another connection, with settings in connection string syntax. */
   SecondClient second(String settings) {
     return new SecondClient(connect(settings));
   }
 
-  /** What a call gives, soon. */
+  /** Waits for a call's result. */
   static <T> T get(CompletableFuture<T> future) {
     try {
       return future.get(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
@@ -65,7 +65,7 @@ final class KurrentFixture implements AutoCloseable {
     }
   }
 
-  /** With what a call fails. */
+  /** Returns the exception with which a call fails. */
   static <E extends Throwable> E failure(CompletableFuture<?> future, Class<E> type) {
     try {
       Object given = future.get(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS);

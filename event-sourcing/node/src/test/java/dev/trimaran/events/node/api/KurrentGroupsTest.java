@@ -34,7 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** KurrentDB's own client competes for events. */
+/** Tests persistent subscriptions with KurrentDB's Java client. */
 final class KurrentGroupsTest {
 
   private static final String GROUP = "g";

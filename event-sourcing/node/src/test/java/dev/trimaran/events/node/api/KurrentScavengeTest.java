@@ -84,7 +84,7 @@ final class KurrentScavengeTest {
       var limit = new StreamMetadata();
       limit.setMaxCount((long) KEPT);
       get(fixture.client.setStreamMetadata("sensor-1", limit));
-      append(fixture, "other-1", 0, 1000); // so that all before is in full segments
+      append(fixture, "other-1", 0, 1000); // fills the earlier segments
       Queue<Long> followed = new ConcurrentLinkedQueue<>();
       var subscription =
           get(

@@ -198,7 +198,7 @@ final class KurrentSubscriptionsTest extends KurrentCase {
     assertThat(received.numbers(3)).isEqualTo(range(5, 8));
   }
 
-  /** Row 2 of the failure catalogue, as a client sees it. */
+  /** The switch to live events must not lose, duplicate or reorder events. */
   @Test
   @Tag("slow")
   void deliversEachEventOnceWhileCatchingUpUnderLoad() {

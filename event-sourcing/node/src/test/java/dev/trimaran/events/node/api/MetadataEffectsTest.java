@@ -55,7 +55,7 @@ final class MetadataEffectsTest {
     fixture.close();
   }
 
-  /** Writes past the services, with a creation time of the test's choice. */
+  /** Bypasses the services to write with a given creation time. */
   private void write(String stream, String type, String data, long created) {
     var event =
         new ProposedEvent(

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Other machines are refused while passwords are those that everybody knows. */
+/** Remote clients are rejected while the default passwords are in use. */
 final class OtherMachinesTest {
 
   private static final String LOOPBACK = "127.0.0.1";
@@ -50,10 +50,10 @@ final class OtherMachinesTest {
   private Server server;
   private ManagedChannel channel;
 
-  /** Where calls seem to come from. */
+  /** The simulated source address of calls. */
   private volatile String from = LOOPBACK;
 
-  /** Which address of the node they seem to have come to. */
+  /** The simulated destination address of calls. */
   private volatile String to = LOOPBACK;
 
   private final class AddressInterceptor implements ServerInterceptor {
@@ -117,7 +117,7 @@ final class OtherMachinesTest {
     return "Basic " + Base64.getEncoder().encodeToString(credentials.getBytes(UTF_8));
   }
 
-  /** What a call is answered that every administrator may make, and that finds nothing to do. */
+  /** Returns the result of a call that every administrator may make and that has no effect. */
   private Status answer(String address, String credentials) {
     from = address;
     var headers = new Metadata();

@@ -20,7 +20,7 @@ final class ReadAllFilterTest extends KurrentCase {
 
   private static final Empty EMPTY = Empty.getDefaultInstance();
 
-  /** The revisions of what comes, after the names of its streams. */
+  /** Returns each event as its stream name followed by its revision. */
   private List<String> read(FilterOptions.Builder filter, ReadDirection direction, long count) {
     var all = ReadReq.Options.AllOptions.newBuilder();
     var options =

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Which thread serves a read. The test's own thread is the one that brings calls. */
+/** Tests which thread serves a read. The test's thread acts as the event loop. */
 class ReadThreadsTest {
 
   private static final Context.Key<String> NAME = Context.key("name");
@@ -102,7 +102,7 @@ class ReadThreadsTest {
     second.released.complete(null);
   }
 
-  /** Is being served until it is released. */
+  /** A read that blocks until it is released. */
   private static final class Blocked implements ReadThreads.ReadTask {
     private final CompletableFuture<Void> released = new CompletableFuture<>();
 

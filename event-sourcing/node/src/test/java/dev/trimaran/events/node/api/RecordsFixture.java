@@ -33,7 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Asks the second protocol of one node. */
+/** Sends requests to one node with version 2 of the protocol. */
 final class RecordsFixture implements AutoCloseable {
 
   static final SchemaInfo JSON =

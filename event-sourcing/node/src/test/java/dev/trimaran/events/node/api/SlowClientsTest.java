@@ -37,7 +37,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Clients that stop reading or sending use only their budget, and only while nobody needs it. */
+/**
+ * Clients that stop reading or sending use only their memory budget, and only until other work
+ * needs it.
+ */
 @Tag("slow")
 final class SlowClientsTest {
 
@@ -45,8 +48,9 @@ final class SlowClientsTest {
   private static final int LARGE = 900_000;
 
   /**
-   * What is sent to a client that takes nothing: less than a large event. With one in its buffers,
-   * gRPC would not tell the client that its call has ended until it takes that event.
+   * The amount sent to a client that does not read, which is less than a large event. If a whole
+   * event were buffered, gRPC would not report the end of the call until the client had read that
+   * event.
    */
   private static final int WINDOW = 65_535;
 
@@ -95,7 +99,7 @@ final class SlowClientsTest {
         .build();
   }
 
-  /** A subscription that takes so many messages. */
+  /** A subscription that requests the given number of messages. */
   private ClientCall<ReadReq, ReadResp> subscribe(int messages) {
     ClientCall<ReadReq, ReadResp> call =
         channel.newCall(StreamsGrpc.getReadMethod(), CallOptions.DEFAULT);
@@ -196,7 +200,7 @@ final class SlowClientsTest {
         .build();
   }
 
-  /** An append of one event that is not finished yet; how it ends comes to {@link #ended}. */
+  /** Starts an unfinished append of one event. Its outcome is reported to {@link #ended}. */
   private StreamObserver<AppendReq> append(int bytes) {
     StreamObserver<AppendReq> call =
         StreamsGrpc.newStub(channel)

@@ -30,13 +30,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Row 23 of the failure catalogue: a slow reader receives no more than it takes. */
+/** The server applies backpressure to a slow reader. */
 final class SlowReaderTest {
 
   private static final int EVENTS = 200;
   private static final int BYTES = 100_000;
 
-  /** More than HTTP/2 and gRPC hold, and a quarter of all. */
+  /** More than HTTP/2 and gRPC buffer, and a quarter of the total. */
   private static final int MAX_UNDER_WAY = 5_000_000;
 
   @TempDir private Path directory;
@@ -81,7 +81,7 @@ final class SlowReaderTest {
       StreamsGrpc.newStub(fixture.channel).read(request(subscription), slow);
       int sent = awaitStandstill(fixture);
       assertThat((long) sent * BYTES).isLessThan(MAX_UNDER_WAY);
-      append(fixture, 10); // the store goes on
+      append(fixture, 10); // appends still succeed
       for (long position = 1; position <= EVENTS; position++) {
         ReadResp message = slow.next();
         while (!message.hasEvent()) {
@@ -108,7 +108,7 @@ final class SlowReaderTest {
         .build();
   }
 
-  /** How much was sent when no more is. */
+  /** Waits until sending stalls, and returns the number of messages sent. */
   private static int awaitStandstill(ApiFixture fixture) {
     var previous = new AtomicInteger();
     return Await.that("the node stops sending")

@@ -8,7 +8,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import org.junit.jupiter.api.Test;
 
-/** What groups have left in the log cannot be read for a while, as when an index is made again. */
+/** The stored state of groups is temporarily unreadable, as during an index rebuild. */
 final class UnreadableGroupsTest extends GroupsCase {
 
   private void readable(boolean readable) {

@@ -1,4 +1,4 @@
-/** The services, asked by stubs and by KurrentDB's own client. */
+/** Tests the services with gRPC stubs and with KurrentDB's client. */
 @NullMarked
 package dev.trimaran.events.node.api;
 

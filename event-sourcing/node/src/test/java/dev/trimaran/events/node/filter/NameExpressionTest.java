@@ -38,7 +38,10 @@ final class NameExpressionTest {
     return Pattern.compile(expression, Pattern.UNICODE_CHARACTER_CLASS).matcher(name).find();
   }
 
-  /** The JDK's expressions are like .NET's here, and take whatever time they take. */
+  /**
+   * The JDK's regex engine is the reference: it behaves like .NET's here, but its time is
+   * unbounded.
+   */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -117,7 +120,7 @@ final class NameExpressionTest {
     return Seeds.range(1);
   }
 
-  /** Pieces of expressions in any order: what is taken is right, what is refused says why. */
+  /** A random expression must either match correctly or be rejected with a reason. */
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Tag("seeded")

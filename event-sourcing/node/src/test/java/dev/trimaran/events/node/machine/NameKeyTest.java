@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** Nobody outside a node can know how it hashes names. */
+/** Tests the secret key with which a node hashes stream names. */
 final class NameKeyTest {
 
   private static final NodeId ONE = new NodeId(1);

@@ -186,7 +186,7 @@ public final class EventStoreMeasure {
     say("an event by stream and revision: %.1f us (%d found)", since(began) * 1e6 / rounds, found);
   }
 
-  /** Of all threads of the process: on a shared machine it says more than the clock. */
+  /** CPU time of all threads, which is more reliable than elapsed time on a shared machine. */
   private static double cpuSeconds() {
     return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toMillis() / 1e3;
   }

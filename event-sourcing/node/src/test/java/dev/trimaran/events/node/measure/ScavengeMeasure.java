@@ -121,7 +121,7 @@ final class ScavengeMeasure {
             .whenComplete((result, failure) -> inFlight.release());
   }
 
-  /** One after the other, for some time, or until the scavenge is over. */
+  /** Appends sequentially, for a fixed time or until the scavenge completes. */
   private static String appends(EventNode node, long nanos) {
     long began = System.nanoTime();
     long[] times = new long[1 << 20];

@@ -1,4 +1,4 @@
-/** Measures what a node of many events takes; run by hand. */
+/** Benchmarks of a node with many events, which are run manually. */
 @NullMarked
 package dev.trimaran.events.node.measure;
 

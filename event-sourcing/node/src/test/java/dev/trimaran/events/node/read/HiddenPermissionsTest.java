@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Rights that were given, and whose document is gone from this node's log, or whose stream is. */
+/** Tests permissions after an ACL has been scavenged or its stream has been deleted. */
 class HiddenPermissionsTest {
 
   private static final Identity ADA = new Identity("ada", Set.of("ada", Identity.ALL));

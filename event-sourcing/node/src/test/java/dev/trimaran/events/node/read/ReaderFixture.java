@@ -131,13 +131,13 @@ final class ReaderFixture {
     entries.add(entry);
   }
 
-  /** The batch ends; the index may seal. */
+  /** Finishes the batch, which lets the index seal segments. */
   void publish() {
     machine.batchApplied(log.lastIndex());
     simulation.run(Duration.ofMillis(5));
   }
 
-  /** Takes away what an event carries, as a scavenge does on this node. */
+  /** Removes an event's payload, as a scavenge does on this node. */
   void scavenge(int position) throws IOException {
     long entry = entries.get(position);
     int number = position - entries.indexOf(entry);

@@ -54,7 +54,7 @@ final class ReaderOnFilesTest {
 
   @TempDir private Path directory;
 
-  /** Keys of names: another each time that the directory has none. */
+  /** Generates a new key for hashing names whenever the directory has none. */
   private int drawn;
 
   private static CommandResult append(NodeOnFiles running, String stream, long id, int count) {
@@ -94,7 +94,7 @@ final class ReaderOnFilesTest {
         directory, new EventNodeConfig(raft, LIMITS, () -> new SipHash(1, drawn++), index));
   }
 
-  /** Row 22 of the failure catalogue. */
+  /** Streams with similar names must not be mixed up. */
   @Test
   void similarAndUnusualNamesIdentifySeparateStreams() throws IOException {
     List<String> names =
@@ -145,7 +145,7 @@ final class ReaderOnFilesTest {
     Await.until("the log is replayed", () -> running.node().reader().nextPosition() >= count);
   }
 
-  /** Row 2, the reader's side: whoever waits at the end sees each event once, in order. */
+  /** A reader that waits at the end of the log sees each event once, in order. */
   @ParameterizedTest
   @ValueSource(longs = {0, 4096, 64 << 20})
   void tailingReadersSeeEachEventOnce(long recentBytes) throws Exception {
@@ -197,8 +197,8 @@ final class ReaderOnFilesTest {
   }
 
   /**
-   * Row 20: the node starts without a part of its index, or with a checkpoint whose names were
-   * hashed by another key, and has all of it again.
+   * The node rebuilds its index if it starts with a part missing, or with a checkpoint whose names
+   * were hashed with another key.
    */
   @ParameterizedTest
   @ValueSource(strings = {"none", "one is missing", "all are missing", "one is torn", "no key"})
@@ -214,7 +214,7 @@ final class ReaderOnFilesTest {
     try (Stream<Path> found = Files.walk(directory)) {
       files = found.filter(file -> file.toString().endsWith(".idx")).sorted().toList();
     }
-    // The log's own files have the same ending.
+    // The log's own files have the same extension.
     files = files.stream().filter(file -> file.toString().contains("events/index/")).toList();
     assertThat(files).hasSizeGreaterThan(3);
     switch (damage) {

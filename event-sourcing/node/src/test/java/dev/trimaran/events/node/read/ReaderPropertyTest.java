@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Random commands, read in every way, beside the list of all events. */
+/** Applies random commands, and compares every kind of read with a list of all events. */
 @Tag("slow")
 final class ReaderPropertyTest {
 
@@ -173,7 +173,7 @@ final class ReaderPropertyTest {
           fixture
               .entries
               .get((int) (long) one)
-              .equals(fixture.entries.get(position))); // its command is written anew
+              .equals(fixture.entries.get(position))); // rewrites its command
       fixture.scavenge(position);
       scavenged.add((long) position);
     }
@@ -208,7 +208,7 @@ final class ReaderPropertyTest {
     AllPage read(long from, int maxEvents, int maxBytes) throws IOException;
   }
 
-  /** Reads page by page what should be the events that are wanted; returns where it ended. */
+  /** Reads page by page, checks for the expected events, and returns the final position. */
   private long compare(Predicate<RecordedEvent> wanted, long from, Direction direction, Pages pages)
       throws IOException {
     boolean forwards = direction == Direction.FORWARDS;

@@ -14,7 +14,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Rows 9, 22, 23 and 24 of the failure catalogue, by their names, as far as readers go. */
+/** Tests reads with retention limits, hash collisions, large batches and scavenged events. */
 final class ReadersFailuresTest {
 
   private static final Direction FORWARDS = Direction.FORWARDS;
@@ -105,7 +105,7 @@ final class ReadersFailuresTest {
     allIsUnaffected();
   }
 
-  /** Row 5: what was written while the clock was ahead, or behind, is judged by itself. */
+  /** Each event expires by its own timestamp, even if the clock was ahead or behind. */
   @Test
   void maxAgeUsesEachEventsTimestampAfterClockJumps() throws IOException {
     fixture.metadata("s-1", "{\"$maxAge\":100}");
@@ -198,7 +198,7 @@ final class ReadersFailuresTest {
         .containsExactly(0L, 1L, 2L, 4L, 5L, 6L, 7L, 8L, 9L);
   }
 
-  /** Row 23, the reader's side: small pages of a command with many events. */
+  /** Each page should need about one read of the log. */
   @Test
   void readsALargeBatchInSmallPages() throws IOException {
     ReaderFixture large = new ReaderFixture(1, 65_536, 0, Hashes::stream);

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Which segments are asked for a stream whose events 0 to 3 are in the third of ten. */
+/** Tests which segments are searched for a stream whose events 0 to 3 are in the third of ten. */
 class StreamSearchTest {
 
   private static final int SEGMENTS = 10;
@@ -38,7 +38,7 @@ class StreamSearchTest {
     return noting(number, events);
   }
 
-  /** Notes when it is asked for a stream. */
+  /** Records each search for a stream. */
   @SuppressWarnings("unchecked") // one that is in memory fails in no way
   private Segment<IOException> noting(int number, OpenSegment events) {
     return (Segment<IOException>)

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How far a scavenge has come, on disks of all kinds. */
+/** Saves a scavenge's progress on healthy, failing and full disks. */
 final class ScavengeProgressTest {
 
   private static final NodeId NODE = new NodeId(1);

@@ -12,7 +12,7 @@ final class Attempt {
   /** How often it was sent. */
   int sent;
 
-  /** Which of these is waited for. */
+  /** The attempt whose response the client is waiting for. */
   int awaited;
 
   /** It may have taken effect without the client's knowing. */

@@ -15,8 +15,8 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Clients that send the same command again, to any node, until they know what became of it; some of
- * the answers are lost on their way. A red check fails the run through {@link #broken}.
+ * Clients that retry a command on any node until they know its outcome. Some responses are lost. A
+ * failed check fails the simulation through {@link #broken}.
  */
 final class Clients {
 
@@ -140,7 +140,7 @@ final class Clients {
     return written.written().stream().filter(each -> each.first() >= 0).toList();
   }
 
-  /** Row 27: a node that is asked for what is new has all that was acknowledged before. */
+  /** A linearizable read must include every write that was acknowledged before it. */
   private void readElsewhere(Written written) {
     EventNode other = any();
     if (other != null) {

@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Draws commands of every kind. Equal ids are given to events of different streams. */
+/** Generates commands of every kind. Events of different streams may share an ID. */
 final class Commands {
 
   private static final int STREAMS = 8;
@@ -37,7 +37,7 @@ final class Commands {
     this.random = random;
   }
 
-  /** A command of somebody who looks at that node. */
+  /** Generates a command based on the state of the given node. */
   EventCommand next(EventNode node) {
     int first = random.nextInt(STREAMS);
     return switch (random.nextInt(40)) {
@@ -61,7 +61,7 @@ final class Commands {
     return "straße-" + number % STREAMS;
   }
 
-  /** Streams that end get new names: there would soon be none left. */
+  /** Tombstoned streams are replaced with new names, or no writable stream would remain. */
   private String ended() {
     return "short-" + random.nextInt(20);
   }
@@ -90,7 +90,7 @@ final class Commands {
     return writes;
   }
 
-  /** Of a decider who has read all events with a tag. */
+  /** The condition of a decider that has read all events with a tag. */
   private EventCommand decision(EventNode node) {
     String tag = "seat:" + random.nextInt(TAGS);
     ProposedEvent event =

@@ -19,14 +19,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated cluster for threads that wait: whoever asks it for something drives the simulation
- * until it is there, one thread at a time. Between that its time stands still.
+ * A simulated cluster for blocking callers. One caller at a time drives the simulation until its
+ * result is available. Simulated time does not advance between calls.
  */
 final class DrivenCluster {
 
   private final EventCluster cluster = EventCluster.started(1);
 
-  /** What a call gave, when it has given it. */
+  /** Drives the simulation until the call completes. */
   synchronized <T> CompletableFuture<T> drive(Supplier<CompletableFuture<T>> call) {
     CompletableFuture<T> future = call.get();
     cluster.await(future::isDone);
@@ -49,7 +49,7 @@ final class DrivenCluster {
     return cluster.write(command);
   }
 
-  /** Another node leads from now on, and both know it. */
+  /** Transfers leadership, and waits until both nodes have noticed. */
   synchronized void lead(NodeId next) {
     NodeId before = leader();
     drive(() -> node(before).raft().transferLeadership(next)).join();
@@ -57,7 +57,7 @@ final class DrivenCluster {
     drive(node(next).raft()::readIndex).join();
   }
 
-  /** Reads of a node, while nobody drives. */
+  /** Reads from a node while no thread drives the simulation. */
   EventReader reader(EventNode node) {
     return new Reader(node.reader());
   }

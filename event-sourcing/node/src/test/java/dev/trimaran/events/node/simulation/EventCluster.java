@@ -50,8 +50,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Three event stores in one simulation: small segments, frequent checkpoints, and an index in which
- * most streams meet.
+ * Three event store nodes in one simulation, with small segments, frequent checkpoints, and an
+ * index in which most streams collide.
  */
 final class EventCluster {
 
@@ -106,7 +106,7 @@ final class EventCluster {
     start(id, false);
   }
 
-  /** Starts a node that does not run; one that a fault has stopped is started anew. */
+  /** Starts a node that is not running, including a node that a fault has stopped. */
   void start(NodeId id, boolean rejoin) {
     EventNode before = nodes.get(id);
     if (before != null && before.raft().stopped().isDone()) {
@@ -141,7 +141,7 @@ final class EventCluster {
     nodes.remove(id);
   }
 
-  /** Those that no fault has stopped. */
+  /** Returns the nodes that no fault has stopped. */
   List<EventNode> running() {
     return nodes.values().stream().filter(node -> !node.raft().stopped().isDone()).toList();
   }
@@ -157,7 +157,7 @@ final class EventCluster {
     return null;
   }
 
-  /** Does something bad, now and then. */
+  /** Occasionally injects a fault. */
   void disturb(Randomness random) {
     NodeId victim = IDS.get(random.nextInt(IDS.size()));
     switch (random.nextInt(17)) {
@@ -186,7 +186,7 @@ final class EventCluster {
     }
   }
 
-  /** Some node is asked for a scavenge; whether one comes of it nobody waits for. */
+  /** Requests a scavenge from some node, without waiting for the result. */
   void scavenge(Randomness random) {
     List<EventNode> running = running();
     if (!running.isEmpty()) {
@@ -194,7 +194,7 @@ final class EventCluster {
     }
   }
 
-  /** Damages a file of the index of a node that is down: the index is made again from the log. */
+  /** Corrupts an index file of a stopped node, which must then rebuild the index from the log. */
   private void rot(NodeId id) {
     List<String> files =
         simulation.disk(id).paths().stream().filter(path -> path.endsWith(".idx")).toList();
@@ -205,14 +205,14 @@ final class EventCluster {
     }
   }
 
-  /** A node has lost its directory, and its operator says so. */
+  /** Wipes a node's directory, and starts the node as a replacement. */
   void replace(NodeId id) {
     crash(id);
     simulation.disk(id).wipe();
     start(id, true);
   }
 
-  /** All faults are over. */
+  /** Removes all faults. */
   void heal() {
     simulation.network().heal();
     simulation.network().settings(LinkSettings.CALM);
@@ -220,7 +220,7 @@ final class EventCluster {
     startAll();
   }
 
-  /** All nodes run, also those that stop late, and have applied the same. */
+  /** All nodes are running, including any that stopped late, and have applied the same entries. */
   boolean settled() {
     startAll();
     return currentLeader() != null
@@ -286,7 +286,7 @@ final class EventCluster {
     return get(leader().writer().write(command));
   }
 
-  /** Writes events with ids from one to before another. */
+  /** Writes events with IDs in the given half-open range. */
   void write(String stream, long from, long to) {
     for (long id = from; id < to; id++) {
       write(event(stream, id));
@@ -299,7 +299,7 @@ final class EventCluster {
     return run;
   }
 
-  /** A node has gone through all of its log that lies before the latest point. */
+  /** Whether a node has scavenged its log up to the latest scavenge point. */
   static boolean isDone(EventNode node, String run) {
     ScavengeStatus status = node.scavenging().status();
     return status.id().equals(run) && status.state() == ScavengeStatus.State.COMPLETED;
@@ -311,7 +311,7 @@ final class EventCluster {
             && nodes.values().stream().allMatch(node -> isDone(node, run.id())));
   }
 
-  /** Positions of what a node shows of a stream in {@code $all}. */
+  /** Returns the positions of a stream's events in a node's {@code $all}. */
   static List<Long> positions(EventNode node, String stream) {
     return Follower.all(node).stream()
         .filter(event -> event.stream().equals(stream))

@@ -35,10 +35,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Three nodes under crashes, cuts, slow disks and lost answers: every acknowledged event is in
- * {@code $all} once, in order and on every node, whoever follows sees just that, and what was
- * refused is nowhere. Rows 1 to 4, 7, 10, 11, 21 and 27 of the failure catalogue. A red seed is
- * replayed alone by the system property {@code sim.seed}.
+ * Runs three nodes with crashes, network partitions, slow disks and lost responses. Every
+ * acknowledged event must be in {@code $all} once, in order and on every node. Subscribers must see
+ * exactly those events, and rejected events must not appear. To replay a failing seed, set the
+ * system property {@code sim.seed}.
  */
 class EventClusterSimulationTest {
 
@@ -141,7 +141,7 @@ class EventClusterSimulationTest {
       // The others can lag for a whole run. This one passes from history to live in every round.
       reconnecting.reconnect();
       cluster.running().forEach(node -> reconnecting.read(node, Integer.MAX_VALUE));
-      if (round % 7 == 0) { // seldom enough that streams are deleted and begun anew between
+      if (round % 7 == 0) { // rare, so streams are recreated in between
         cluster.running().stream()
             .findAny()
             .ifPresent(node -> ofStreams.forEach(f -> f.read(node)));
@@ -185,8 +185,8 @@ class EventClusterSimulationTest {
   }
 
   /**
-   * A last scavenge, which does not mean what is deleted after it, and so much behind it that all
-   * before it is in full segments.
+   * Runs a final scavenge, which must ignore later deletions, and writes enough to fill all
+   * segments before it.
    */
   private static void scavengeAll(EventCluster cluster) {
     Simulation simulation = cluster.simulation;
@@ -246,7 +246,10 @@ class EventClusterSimulationTest {
     }
   }
 
-  /** Each stream, read by its name, is what {@code $all} has of it from its first revision on. */
+  /**
+   * Reading a stream by name must return its events in {@code $all}, from its first visible
+   * revision.
+   */
   private static void compareStreams(EventNode node, List<Line> lines) {
     Map<String, List<Line>> streams =
         lines.stream().collect(groupingBy(Line::stream, TreeMap::new, toList()));

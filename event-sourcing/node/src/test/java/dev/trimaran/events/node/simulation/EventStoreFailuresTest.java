@@ -29,7 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Rows of the failure catalogue that are about leaders, each as a story of its own. */
+/** Scripted scenarios with leader failures, network partitions and disk failures. */
 class EventStoreFailuresTest {
 
   private static final String STREAM = "orders-1";
@@ -56,7 +56,7 @@ class EventStoreFailuresTest {
     return cluster.get(node.writer().write(command));
   }
 
-  /** A leader of those that are not cut off. */
+  /** Returns a leader among the nodes that are not partitioned. */
   private EventNode leader(NodeId... except) {
     cluster.await(() -> leading(except) != null);
     return Objects.requireNonNull(leading(except));
@@ -81,7 +81,7 @@ class EventStoreFailuresTest {
         cluster.nodes.values().stream().map(EventStoreFailuresTest::ids).distinct().count() == 1);
   }
 
-  /** Row 10: the leader takes an append, is lost before it answers, and the client tries again. */
+  /** The leader accepts an append and crashes before it responds. The client then retries. */
   @Test
   void anAppendRetriedOnTheNewLeaderIsWrittenOnce() {
     EventNode old = leader();
@@ -102,7 +102,7 @@ class EventStoreFailuresTest {
     assertThat(ids(next)).containsExactly(1L, 2L, 3L);
   }
 
-  /** Row 21: what a leader without a majority took is never seen, there or elsewhere. */
+  /** Events that a leader accepted without a majority never become visible on any node. */
   @Test
   void theUncommittedTailOfAPartitionedLeaderIsNeverRead() {
     EventNode old = leader();
@@ -120,7 +120,7 @@ class EventStoreFailuresTest {
     assertThat(ids(old)).containsExactly(1L, 2L);
   }
 
-  /** Row 21: a directory of another cluster is refused. */
+  /** A node must not start on the data directory of another cluster. */
   @Test
   void theLogOfAnotherClusterIsRefused() {
     EventNode leader = leader();
@@ -132,7 +132,7 @@ class EventStoreFailuresTest {
         .hasCauseInstanceOf(WrongDirectoryException.class);
   }
 
-  /** Row 27: a follower that is cut off reads what it has; who asks for the newest waits. */
+  /** A linearizable read succeeds only after the partition heals. */
   @Test
   void aPartitionedFollowerServesStaleReadsButNotLinearizableReads() {
     EventNode leader = leader();
@@ -155,7 +155,7 @@ class EventStoreFailuresTest {
     assertThat(ids(stale)).containsExactly(1L, 2L);
   }
 
-  /** Row 27: after the leader is lost, what it acknowledged is read from the next one. */
+  /** The new leader returns the events that the crashed leader acknowledged. */
   @Test
   void ownWritesAreReadAfterAFailover() {
     EventNode old = leader();
@@ -168,7 +168,7 @@ class EventStoreFailuresTest {
     assertThat(next.reader().state(STREAM).revision()).isZero();
   }
 
-  /** A node that lost its directory has all events again, and its index, from the log of others. */
+  /** The node recovers its events and its index from the logs of the other nodes. */
   @Test
   void aNodeThatLostItsDirectoryRecoversEveryEvent() {
     EventNode leader = leader();
@@ -188,7 +188,7 @@ class EventStoreFailuresTest {
     assertThat(again.reader().state(STREAM).revision()).isEqualTo(300);
   }
 
-  /** Row 19: a node whose disk does not force what it wrote stops, and answers no more. */
+  /** After a failed fsync, the node must not serve further requests. */
   @Test
   void aFailedFsyncOfTheLogStopsTheNode() {
     EventNode old = leader();

@@ -7,7 +7,7 @@ import dev.trimaran.events.node.EventNode;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** Row 19: what a node keeps beside its log cannot be forced: it stops, and says why. */
+/** If fsync fails for a file other than the log, the node stops and reports the reason. */
 class FailedForcesTest {
 
   private final EventCluster cluster = EventCluster.started(1);

@@ -18,12 +18,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Subscribes to {@code $all}, now on this node and now on that one: each time from the last that it
- * was told. Rows 2, 3, 4 and 11 of the failure catalogue.
+ * Subscribes to {@code $all} on varying nodes, and resumes each time from the last position that it
+ * received.
  */
 final class Follower implements SubscriptionSink {
 
-  /** A checkpoint, and how many events had been told before it. */
+  /** A checkpoint, and the number of events received before it. */
   private record Mark(long position, int received) {}
 
   private final EventFilter filter;
@@ -45,7 +45,7 @@ final class Follower implements SubscriptionSink {
     subscription = new AllSubscription(seen, filter, 10, bugs);
   }
 
-  /** Reads on from where it is; a node that lags has nothing new. */
+  /** Continues from the current position. A lagging node returns nothing new. */
   void read(EventNode node, int pages) {
     EventReader reader = node.reader();
     for (int i = 0; i < pages && reader.nextPosition() > subscription.next(); i++) {
@@ -94,8 +94,8 @@ final class Follower implements SubscriptionSink {
   public void fellBehind(long last) {}
 
   /**
-   * It was told what it asked for, all of it that was not scavenged, once, in order; no checkpoint
-   * was ahead.
+   * Checks that all matching, unscavenged events arrived once and in order, and that no checkpoint
+   * skipped an event.
    */
   void check(WholeLog log) {
     List<Long> asked =

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Row 19: the disk of a node fills up, wherever that may be in what it writes. */
+/** A node's disk fills up at various points in its writes. */
 class FullDiskTest {
 
   private static final String STREAM = "orders-1";
@@ -25,8 +25,8 @@ class FullDiskTest {
   }
 
   /**
-   * Checkpoints, segments of the log and of the index, a scavenge: each finds the disk full at some
-   * of these sizes. The node goes on, starts again, and has the rest when there is room.
+   * Depending on the size, the disk fills up during a checkpoint, a log or index write, or a
+   * scavenge. The node keeps running, can restart, and catches up when space is free.
    */
   @ParameterizedTest
   @ValueSource(ints = {0, 2_000, 4_000, 6_000, 8_000, 66_000, 70_000, 140_000, 200_000, 270_000})

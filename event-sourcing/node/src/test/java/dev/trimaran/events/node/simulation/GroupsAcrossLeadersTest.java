@@ -6,7 +6,7 @@ import dev.trimaran.base.NodeId;
 import dev.trimaran.events.node.group.GroupConsumer;
 import org.junit.jupiter.api.Test;
 
-/** Persistent subscriptions of nodes that lead in turn, and notice that late or not at all. */
+/** Tests persistent subscriptions on nodes that notice leader changes late or not at all. */
 class GroupsAcrossLeadersTest {
 
   private final DrivenCluster cluster = new DrivenCluster();
@@ -35,7 +35,7 @@ class GroupsAcrossLeadersTest {
 
       cluster.lead(first);
       there.look();
-      here.look(); // for the first time since it led before
+      here.look(); // its first check since its previous term
       assertThat(here.info("t").last()).isEqualTo(-1);
       assertThat(before.end()).isEqualTo(GroupConsumer.CloseReason.LEADERSHIP_LOST);
       assertThat(here.connect("s").take()).isEqualTo(3);

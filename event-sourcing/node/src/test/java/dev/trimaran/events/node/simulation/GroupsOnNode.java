@@ -29,15 +29,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * The persistent subscriptions of a node of a simulated cluster. They have threads of their own and
- * look now and then whether their node leads: here when the test says so.
+ * The persistent subscriptions of a simulated node. They have their own threads, and normally poll
+ * for leadership. Here, the test decides when they see a change.
  */
 final class GroupsOnNode implements AutoCloseable {
 
   private final EventNode node;
   private final PersistentGroups groups;
 
-  /** What the node was when the groups looked last. */
+  /** The node's state at the last leadership check. */
   private volatile View seen;
 
   GroupsOnNode(DrivenCluster cluster, NodeId id) {
@@ -91,7 +91,7 @@ final class GroupsOnNode implements AutoCloseable {
     return groups.info(key(stream)).get(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
   }
 
-  /** Asks until it is so. */
+  /** Polls until the condition holds. */
   void until(String stream, Predicate<GroupInfo> so) {
     Await.that("the group reaches the expected state").until(() -> info(stream), so);
   }
@@ -141,7 +141,7 @@ final class GroupsOnNode implements AutoCloseable {
       end.complete(why);
     }
 
-    /** Takes the next message, and gives its place. */
+    /** Takes the next message, and returns its position. */
     long take() {
       GroupEvent event =
           Await.value(

@@ -7,10 +7,10 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Nodes that nobody asks anything leave their disks alone. */
+/** Idle nodes perform no disk I/O. */
 class IdleDiskTest {
 
-  /** In which the scavengers look for full segments more than a hundred times. */
+  /** Long enough for the scavengers to check for full segments more than a hundred times. */
   private static final Duration LONG = Duration.ofMinutes(1);
 
   private final EventCluster cluster = EventCluster.started(1);
@@ -20,7 +20,7 @@ class IdleDiskTest {
   }
 
   private void nothingIsAskedOfTheDisks() {
-    cluster.simulation.run(LONG); // what the last writes left to do
+    cluster.simulation.run(LONG); // finishes pending writes
     List<Long> before = operations();
     assertThat(before).allMatch(count -> count > 0);
     cluster.simulation.run(LONG);
@@ -33,7 +33,7 @@ class IdleDiskTest {
     nothingIsAskedOfTheDisks();
   }
 
-  /** The segment with the scavenge's point is not full, so the nodes wait for that. */
+  /** The nodes wait until the segment with the scavenge point is full. */
   @Test
   void aScavengeWaitingForTheActiveSegmentDoesNoDiskIo() {
     cluster.write("orders-1", 0, 100);

@@ -83,7 +83,7 @@ final class LogChecker {
     decided(append, last);
   }
 
-  /** Nothing came between what a decision has seen and what it wrote. */
+  /** Checks that no matching event lies between a condition's position and its append. */
   private void decided(EventCommand.Append append, long position) {
     AppendCondition condition = append.condition();
     if (condition != null) {

@@ -35,7 +35,7 @@ class RollingUpgradeTest {
     return CommandCodec.version(LogReader.command(log.read(log.lastIndex())));
   }
 
-  /** It answers whatever it is asked with its address. */
+  /** It responds to every request with its address. */
   private void isOfTheFirstRelease(NodeId id) {
     cluster
         .node(id)
@@ -75,7 +75,7 @@ class RollingUpgradeTest {
         .isInstanceOf(CommandResult.Written.class);
   }
 
-  /** All had answered, and nobody had written since. */
+  /** All members had responded, and nothing has been written since. */
   @Test
   void anUpgradeCanBeRolledBackBeforeTheFirstNewCommand() throws IOException {
     cluster.simulation.run(Duration.ofSeconds(5));

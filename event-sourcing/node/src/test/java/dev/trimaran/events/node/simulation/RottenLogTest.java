@@ -7,7 +7,7 @@ import dev.trimaran.events.core.model.Direction;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** Bits that change at rest in the log of a node, where the events are. */
+/** Tests bit rot in the events of a node's log. */
 class RottenLogTest {
 
   private static final int EVENTS = 200;
@@ -33,7 +33,7 @@ class RottenLogTest {
   void repairsCorruptEventsFromOtherNodes() {
     cluster.write("orders-1", 0, EVENTS);
     NodeId victim = cluster.follower();
-    cluster.crash(victim); // it has the latest events in memory
+    cluster.crash(victim); // clears its cache of recent events
     String segment =
         cluster.simulation.disk(victim).paths().stream()
             .filter(path -> path.endsWith(".wal"))

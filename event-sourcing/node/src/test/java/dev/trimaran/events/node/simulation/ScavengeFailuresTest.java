@@ -30,17 +30,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Row 24 of the failure catalogue, and what rows 7, 9 and 19 say of scavenges. */
+/** Tests scavenges with crashes, disk failures, retried appends and retention limits. */
 @Tag("slow")
 class ScavengeFailuresTest {
 
   private static final int SEEDS = 4;
   private static final String STREAM = "orders-1";
 
-  /** Events that are in segments which are full by then. */
+  /** The number of events that are in full segments when the scavenge starts. */
   private static final int OLD = 300;
 
-  /** As many again, so that all before are in full segments. */
+  /** The number of additional events that fill all earlier segments. */
   private static final int FILL = 70;
 
   private final EventCluster cluster = EventCluster.started(1);
@@ -49,7 +49,7 @@ class ScavengeFailuresTest {
     return LongStream.range(from, to).boxed().toList();
   }
 
-  /** Ten of the events of a stream may be seen, and all others are in full segments. */
+  /** Leaves ten events of a stream visible, and all its other events in full segments. */
   private void tenOfMany() {
     cluster.write(STREAM, 0, OLD);
     cluster.write(EventCluster.metadata(STREAM, 0, "{\"$maxCount\":10,\"own\":\"words\"}"));
@@ -131,7 +131,9 @@ class ScavengeFailuresTest {
     return Seeds.range(SEEDS);
   }
 
-  /** A crash at any moment of a run: segments are whole, the run goes on, nothing else is lost. */
+  /**
+   * After a crash at any point, segments are intact, the scavenge resumes, and live events survive.
+   */
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Tag("seeded")
@@ -203,7 +205,10 @@ class ScavengeFailuresTest {
     assertThat(EventCluster.isDone(cluster.leader(), second.id())).isTrue();
   }
 
-  /** Who was away for two scavenges takes away what both took, though the limits are wider now. */
+  /**
+   * A node that missed two scavenges removes the same events, although the limits were since
+   * relaxed.
+   */
   @Test
   void restartedAndReplacedNodesRemoveTheSameEvents() {
     NodeId away = cluster.follower();
@@ -236,7 +241,7 @@ class ScavengeFailuresTest {
     CommandResult repeated = new Written(List.of(new StreamRevisions(STREAM, 5, 5)), 5, true);
     assertThat(cluster.write(EventCluster.event(STREAM, 5))).isEqualTo(repeated);
 
-    // Without its checkpoints a node decides on the scavenged log from the first entry on.
+    // Without its checkpoints, a node replays the scavenged log from the first entry.
     for (NodeId id : EventCluster.IDS) {
       cluster.crash(id);
       cluster.simulation.disk(id).paths().stream()

@@ -23,10 +23,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All events of a node, also those that were scavenged: what was theirs is gone, their ids, types
- * and tags are there.
+ * All events of a node, including scavenged events, which have IDs, types and tags but no payload.
  *
- * @param gone positions of those that were scavenged
+ * @param gone the positions of the scavenged events
  */
 record WholeLog(List<RecordedEvent> events, Set<Long> gone) {
 
@@ -59,7 +58,7 @@ record WholeLog(List<RecordedEvent> events, Set<Long> gone) {
     return new WholeLog(events, gone);
   }
 
-  /** A stream as a reader of the log knows it. */
+  /** A stream's state, derived from the log. */
   private static final class Stream {
     final List<Long> positions = new ArrayList<>();
     int first;
@@ -68,7 +67,7 @@ record WholeLog(List<RecordedEvent> events, Set<Long> gone) {
     boolean ended;
   }
 
-  /** What scavenges should have taken away, by the log alone. */
+  /** Computes from the log alone which events the scavenges should have removed. */
   Set<Long> expected() {
     Map<String, Stream> streams = new HashMap<>();
     Set<Long> expected = new TreeSet<>();

@@ -1,4 +1,4 @@
-/** Whole clusters of event stores in the simulator: what clients were told against what is kept. */
+/** Simulates event store clusters, and compares the responses to clients with the stored events. */
 @NullMarked
 package dev.trimaran.events.node.simulation;
 

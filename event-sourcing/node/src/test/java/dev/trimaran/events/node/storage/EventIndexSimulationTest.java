@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Row 20 of the failure catalogue, the index's files: torn, flipped, missing, stale. */
+/** Tests index files that are torn, corrupt, missing or stale. */
 final class EventIndexSimulationTest {
 
   private static final NodeId NODE = new NodeId(1);
@@ -152,7 +152,7 @@ final class EventIndexSimulationTest {
     assertThat(index.restore(checkpoint.events(), ByteBuffer.wrap(checkpoint.index()))).isFalse();
   }
 
-  /** Row 19: what else was written to that directory may be lost with it. */
+  /** After a failed fsync, other writes to the same directory may be lost too. */
   @Test
   void reportsAFailedFsyncWhenDeletingACorruptFile() {
     Simulation simulation = new Simulation(9);
@@ -167,7 +167,7 @@ final class EventIndexSimulationTest {
     assertThat(failures).hasSize(1);
   }
 
-  /** Row 19: the index is made from the log, so without room for its files it stays in memory. */
+  /** The index can be rebuilt from the log, so it may stay in memory while the disk is full. */
   @ParameterizedTest
   @ValueSource(ints = {0, 100, 1_000, 3_000, 5_000, 8_000, 12_000})
   void keepsSegmentsInMemoryWhileTheDiskIsFull(int room) throws IOException {
@@ -193,7 +193,7 @@ final class EventIndexSimulationTest {
     assertThat(failures).isEmpty();
   }
 
-  /** Row 19: a failed force is reported once and not repeated. */
+  /** A failed fsync must not be retried. */
   @Test
   void reportsAFailedFsyncOnce() {
     Simulation simulation = new Simulation(9);

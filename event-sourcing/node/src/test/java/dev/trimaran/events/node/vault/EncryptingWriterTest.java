@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What an append of many events asks of the keys. */
+/** Counts the key lookups of an append with many events. */
 class EncryptingWriterTest {
 
   private static ProposedEvent event(int number) {

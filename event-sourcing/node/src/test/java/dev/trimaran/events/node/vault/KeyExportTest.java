@@ -12,7 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
-/** Keys on their way to a client that is slow. */
+/** Exports keys to a slow client. */
 class KeyExportTest {
 
   /** Takes one message, and the others on request. */

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Keys on real disks: how they leave them, and how they get another master key. */
+/** Tests key erasure and master key rotation on real files. */
 class VaultOnFilesTest {
 
   private static final NodeId ONE = new NodeId(1);
@@ -116,7 +116,7 @@ class VaultOnFilesTest {
       before = second.vault().export().iterator().next().getValue();
       assertThat(isOnDisk(before)).isTrue();
     }
-    // The first is alone for longer than a request waits.
+    // The first node runs alone for longer than the request timeout.
     try (Running first = start(ONE, Duration.ofMillis(300), NEW, OLD)) {
       assertThatThrownBy(() -> first.vault().keyFor("bert"))
           .hasCauseInstanceOf(RaftException.class);
