@@ -90,7 +90,7 @@ final class Commands {
     return writes;
   }
 
-  /** The condition of a decider that has read all events with a tag. */
+  /** The command of a decider that has read all events with a tag. */
   private EventCommand decision(EventNode node) {
     String tag = "seat:" + random.nextInt(TAGS);
     ProposedEvent event =
