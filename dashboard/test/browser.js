@@ -148,6 +148,7 @@ async function live() {
   const demo = trimaran("demo", "--port-base", process.env.PORT_BASE);
   const [, first] = await check("the demo starts", () => demo.said(/Dashboard +(\S+)/));
   const [, directory] = await demo.said(/--dir (\S+)/);
+  await check("ps finds the demo without --dir", () => trimaran("ps").said(/n3 +running/));
   const urlOf = (node) => `http://127.0.0.1:${Number(new URL(first).port) + 10 * (node[1] - 1)}/`;
   let page = await open(first);
   await check("the page shows a leader", () => leaderIn(page, "Key-value store"));
