@@ -9,6 +9,7 @@ import dev.trimaran.events.toolkit.process.Stuck;
 import dev.trimaran.events.toolkit.process.WorkerAdmin;
 import dev.trimaran.events.toolkit.process.WorkerStatus;
 import dev.trimaran.events.toolkit.status.Lag;
+import java.io.PrintStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -36,12 +37,16 @@ public final class WorkerCommands {
       "The request is stored in the log, and the application executes it when it runs.";
 
   /** The command's name, the JSON field of its list, and the word for what can be stuck. */
-  private record Kind(
+  record Kind(
       String name,
       String plural,
       String key,
       boolean hasDeadlines,
-      Function<EventLog, WorkerAdmin> admin) {}
+      Function<EventLog, WorkerAdmin> admin) {
+    static Kind handlers() {
+      return new Kind("handler", "handlers", "stream", false, WorkerAdmin::handlers);
+    }
+  }
 
   record Measured(WorkerStatus status, Optional<Lag> lag) {
     static Measured of(WorkerAdmin admin, WorkerStatus status) {
@@ -82,10 +87,7 @@ public final class WorkerCommands {
   static final class Processes {}
 
   public static Subcommand handlers() {
-    return new Subcommand(
-        "handler",
-        () -> new Handlers(),
-        leaves(() -> new Kind("handler", "handlers", "stream", false, WorkerAdmin::handlers)));
+    return new Subcommand("handler", () -> new Handlers(), leaves(() -> Kind.handlers()));
   }
 
   public static Subcommand processes() {
@@ -185,26 +187,7 @@ public final class WorkerCommands {
     @Override
     public void run() {
       Measured measured = call(admin -> Measured.of(admin, status(admin)));
-      WorkerStatus worker = measured.status();
-      output()
-          .result(
-              data(measured),
-              out -> {
-                table(kind(), List.of(measured)).print(out);
-                WorkerOutput.printProblems(out, worker);
-                if (!worker.stuck().isEmpty()) {
-                  var keys = new Table(kind().key().toUpperCase(Locale.ROOT), "POSITION", "ERROR");
-                  worker
-                      .stuck()
-                      .forEach(stuck ->
-                          keys.row(
-                              WorkerOutput.oneLine(stuck.key()),
-                              stuck.position(),
-                              WorkerOutput.oneLine(stuck.reason())));
-                  out.println();
-                  keys.print(out);
-                }
-              });
+      output().result(data(measured), out -> explain(out, kind(), measured));
     }
   }
 
@@ -312,6 +295,24 @@ public final class WorkerCommands {
     public void run() {
       change(
           "removed", " will lose its position and its list of stuck inputs.", WorkerAdmin::delete);
+    }
+  }
+
+  static void explain(PrintStream out, Kind kind, Measured measured) {
+    WorkerStatus worker = measured.status();
+    table(kind, List.of(measured)).print(out);
+    WorkerOutput.printProblems(out, worker);
+    if (!worker.stuck().isEmpty()) {
+      var keys = new Table(kind.key().toUpperCase(Locale.ROOT), "POSITION", "ERROR");
+      worker
+          .stuck()
+          .forEach(stuck ->
+              keys.row(
+                  WorkerOutput.oneLine(stuck.key()),
+                  stuck.position(),
+                  WorkerOutput.oneLine(stuck.reason())));
+      out.println();
+      keys.print(out);
     }
   }
 

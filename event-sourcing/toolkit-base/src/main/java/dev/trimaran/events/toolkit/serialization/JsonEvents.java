@@ -115,6 +115,18 @@ public final class JsonEvents implements EventSerializer {
    * it whenever a function returns new tags for existing events. The first decision then examines
    * all stored events, so that no decision misses an event that lacks such a tag.
    *
+   * <p>If you forget to increase the version, a sample at the next start detects most changes. A
+   * background audit of 100 events per second finds the others, but decisions can miss events until
+   * then.
+   *
+   * <p>Once the log has 1,000 tagged events, the audit's result is stored in streams whose names
+   * start with {@code handler::tags}. Without permission to write those streams and their metadata,
+   * each start repeats the audit, and a decision over a late tag may read all events of its type.
+   *
+   * <p>The result covers the streams that the application's user may read, so also increase the
+   * version when that user gains access to old streams. Users who have different permissions and no
+   * login name, as with client certificates, need different versions.
+   *
    * @throws IllegalArgumentException if the version is less than 1
    */
   public JsonEvents tagVersion(int version) {

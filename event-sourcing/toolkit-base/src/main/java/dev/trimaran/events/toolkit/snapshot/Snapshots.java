@@ -29,6 +29,13 @@ import org.jspecify.annotations.Nullable;
  * the stream's metadata shows that the stream was not deleted, and an edit of the metadata can
  * remove that evidence.
  *
+ * <p>The same exception is thrown if events after the snapshot are gone too, or if the decider has
+ * no snapshots.
+ *
+ * <p>Do not truncate streams while a release before 0.6.0 shares the log. Such a release recognizes
+ * only a snapshot's last 256 event IDs once their events are gone, and cannot read a snapshot with
+ * several data subjects. Its snapshots do not record their upcasters.
+ *
  * <p>A snapshot of another schema is found by a query, which needs permission to read all events.
  * If a release before 0.6.0 saved it, it is found only if its schema has one of the three previous
  * snapshot versions, or occurs among the eight snapshots on either side of the stream's first
