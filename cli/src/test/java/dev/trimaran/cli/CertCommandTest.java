@@ -41,7 +41,7 @@ class CertCommandTest {
   }
 
   @Test
-  void mistakesAreNamed() {
+  void rejectsInvalidCertCommandsWithAnExplanation() {
     cert("client alice").assertFails(4, "trimaran cert init");
     succeeds("init");
     cert("init").assertFails(4, "already exists");

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The command as a shell sees it: what it prints where, and its exit codes. */
+/** Checks the CLI's standard output, standard error and exit codes. */
 class CliTest {
 
   /** Not the default, where the developer may be running a cluster. */
@@ -50,7 +50,7 @@ class CliTest {
   }
 
   @Test
-  void helpNamesEveryVerb() {
+  void helpListsTheSubcommands() {
     assertThat(run("--help")).isZero();
     assertThat(out())
         .contains("up", "down", "ps", "logs", "status", "kv", "member", "completion", "version")
@@ -59,7 +59,7 @@ class CliTest {
   }
 
   @Test
-  void helpIsAWordAndWhatNobodyAskedForIsExplained() {
+  void printsHelpForTheHelpSubcommandAndForNoArguments() {
     for (String[] line : new String[][] {{"help"}, {}}) {
       out.reset();
       assertThat(run(line)).isZero();
@@ -72,7 +72,7 @@ class CliTest {
   }
 
   @Test
-  void versionInEveryFormat() {
+  void printsTheVersionInEveryFormat() {
     assertThat(run("version")).isZero();
     assertThat(run("version", "-o", "json")).isZero();
     assertThat(run("version", "-o", "yaml")).isZero();
@@ -105,7 +105,7 @@ class CliTest {
         "ring show --endpoint nowhere",
         "completion csh"
       })
-  void aCommandLineThatMakesNoSense(String line) {
+  void anInvalidCommandLineExitsWithAUsageError(String line) {
     assertThat(run(withDirectory(line))).isEqualTo(2);
     assertThat(out()).isEmpty();
     assertThat(err()).startsWith("trimaran: ").contains("next: ");
@@ -116,20 +116,20 @@ class CliTest {
   }
 
   @Test
-  void aVerbMisspeltIsSuggested() {
+  void suggestsACorrectionForAMisspelledSubcommand() {
     assertThat(run("kvv", "get")).isEqualTo(2);
     assertThat(err()).contains("did you mean kv");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"-o json", "-ojson", "--output=json", "--output json"})
-  void anErrorInJson(String format) {
+  void printsErrorsAsJsonWhenJsonOutputIsSelected(String format) {
     assertThat(run(("kvv " + format).split(" "))).isEqualTo(2);
     assertThat(err()).startsWith("{\"error\":{\"code\":\"USAGE\",\"message\":\"");
   }
 
   @Test
-  void nobodyListens() {
+  void anUnreachableEndpointGivesExitCode3() {
     String endpoint = "127.0.0.1:" + FreePorts.pick();
     int exit = run("kv", "get", "k", "--timeout", "30", "--endpoints", endpoint, "-o", "json");
     assertThat(exit).isEqualTo(3);
@@ -138,7 +138,7 @@ class CliTest {
   }
 
   @Test
-  void noClusterInTheDirectory() {
+  void reportsADirectoryWithoutACluster() {
     for (String verb : new String[] {"ps", "down", "logs n1", "status", "kv get k", "ring add"}) {
       assertThat(run((verb + " --dir " + temporary.resolve("none")).split(" "))).isEqualTo(4);
     }
@@ -146,7 +146,7 @@ class CliTest {
   }
 
   @Test
-  void aPortThatIsTakenNamesTheFlagThatMovesIt() throws IOException {
+  void upSuggestsPortBaseWhenAPortIsInUse() throws IOException {
     try (ServerSocket taken =
         new ServerSocket(FreePorts.pickBase(), 1, InetAddress.getByName("127.0.0.1"))) {
       int base = taken.getLocalPort();
@@ -157,7 +157,7 @@ class CliTest {
   }
 
   @Test
-  void anotherLayoutIsRefused() throws IOException {
+  void upRejectsADifferentPortBaseForAnExistingCluster() throws IOException {
     Files.writeString(
         temporary.resolve("cluster.properties"),
         "nodes=3\nhost=127.0.0.1\nport-base=" + PORT_BASE + "\n");
@@ -175,7 +175,7 @@ class CliTest {
   }
 
   @Test
-  void aLayoutOfANewerFormatIsRefusedAndStays() throws IOException {
+  void aClusterFileInANewerFormatIsRejectedAndLeftUnchanged() throws IOException {
     Path file = temporary.resolve("cluster.properties");
     String newer = "\uFEFFformat=4\r\nnodes=3\r\nport-base=" + PORT_BASE + "\r\n";
     Files.writeString(file, newer);
@@ -202,7 +202,7 @@ class CliTest {
 
   @Test
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
-  void aClusterThatNeverServedDecidesNothing() throws IOException {
+  void aFailedFirstStartLeavesNoClusterFileOrData() throws IOException {
     Path launcher = temporary.resolve("launcher");
     Files.writeString(
         launcher, "#!/bin/sh\nmkdir \"$5\" && echo >\"$5/log\"\necho no such flag\nexit 2\n");
@@ -227,14 +227,14 @@ class CliTest {
   }
 
   @Test
-  void aWordWhereFlagsOfServersBelongStartsNothing() {
+  void upRejectsAPositionalArgumentAndCreatesNoFiles() {
     assertThat(run("up", "3", "--dir", temporary.toString())).isEqualTo(2);
     assertThat(err()).contains("'3' is not a flag", "--nodes 3");
     assertThat(temporary).isEmptyDirectory();
   }
 
   @Test
-  void aNodeThatNeverRanIsStoppedAndOneThatDiedIsDead() throws IOException {
+  void psShowsAnUnstartedNodeAsStoppedAndACrashedNodeAsDead() throws IOException {
     Files.writeString(
         temporary.resolve("cluster.properties"),
         "nodes=3\nhost=127.0.0.1\nport-base=" + PORT_BASE + "\n");
@@ -260,7 +260,7 @@ class CliTest {
   }
 
   @Test
-  void logsStartBeforeTheEnd() throws IOException {
+  void logsPrintsTheLastLinesAndRejectsAnUnknownNode() throws IOException {
     Files.writeString(
         temporary.resolve("cluster.properties"),
         "nodes=1\nhost=127.0.0.1\nport-base=" + PORT_BASE + "\n");
@@ -272,7 +272,7 @@ class CliTest {
   }
 
   @Test
-  void completionForEachShell() {
+  void generatesCompletionForBashAndFish() {
     assertThat(run("completion", "bash")).isZero();
     assertThat(run("completion", "fish")).isZero();
     assertThat(out()).contains("complete -F _complete_trimaran", "-a keep-alive", "-l port-base");

@@ -74,7 +74,7 @@ class CommandLineTest {
     "help subscriptions, sub",
     "kv delete --help, del"
   })
-  void anotherWordLeadsToTheSubcommand(String line, String meant) {
+  void suggestsTheSubcommandForASynonym(String line, String meant) {
     Invocation.of(line).assertFails(2, "did you mean " + meant);
   }
 

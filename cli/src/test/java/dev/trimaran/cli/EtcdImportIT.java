@@ -122,7 +122,7 @@ class EtcdImportIT {
   }
 
   @Test
-  void leasesEndOnlyWhenTheSourceEndsThem() throws IOException {
+  void importedLeasesAreRemovedOnlyWhenTheSourceRemovesThem() throws IOException {
     start(1);
     grant(source, 1, 600);
     put(source, bytes("lasting"), bytes("v"), 1);

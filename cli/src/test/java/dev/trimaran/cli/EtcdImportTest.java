@@ -164,7 +164,7 @@ class EtcdImportTest {
   }
 
   @Test
-  void keepsTheLeasesAndKeysOfOtherClientsDuringARun() {
+  void keepsTheLeasesAndKeysOfOtherClientsDuringAnImport() {
     script.beforeCutover =
         () -> {
           grant(target.client(), 9, 600);

@@ -48,7 +48,7 @@ class EventImportIT {
   }
 
   @Test
-  void anImportWithTlsAndLoginsSurvivesARestartAndARestore() throws IOException {
+  void anImportWithTlsAndAuthenticationSurvivesARestartAndARestore() throws IOException {
     String command = "import " + startSource();
     cluster.create("up --secure --nodes 3 --no-cache");
 

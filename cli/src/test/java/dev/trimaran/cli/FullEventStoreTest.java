@@ -15,7 +15,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import org.junit.jupiter.api.Test;
 
-/** A node that is there, and refuses writes. */
+/** Runs the CLI against a node that is reachable but rejects writes. */
 class FullEventStoreTest {
 
   private static final class Streams extends StreamsGrpc.StreamsImplBase {
@@ -37,7 +37,7 @@ class FullEventStoreTest {
   }
 
   @Test
-  void itsReasonIsReportedWhoeverElseIsGone() throws IOException {
+  void reportsAFullDiskEvenIfAnotherEndpointIsUnreachable() throws IOException {
     Server node =
         NettyServerBuilder.forAddress(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.pick()))

@@ -24,10 +24,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the verbs of consumers' groups ask a node for. */
+/** Checks the requests that the subcommands for persistent subscriptions send. */
 class GroupSubcommandsTest {
 
-  /** Seven messages that were parked are gone. */
+  /** A stream of parked messages whose first seven messages have been removed. */
   private static final class Streams extends StreamsGrpc.StreamsImplBase {
     @Override
     public void read(ReadReq request, StreamObserver<ReadResp> answer) {
@@ -86,7 +86,7 @@ class GroupSubcommandsTest {
   }
 
   @Test
-  void theOldestAreCountedFromTheFirstThatIsLeft() {
+  void theReplayLimitCountsFromTheOldestRemainingParkedMessage() {
     assertThat(run("replay", "--max", "3")).isZero();
     assertThat(run("replay")).isZero();
     assertThat(replays.getFirst().getStopAt()).isEqualTo(10);
@@ -94,7 +94,7 @@ class GroupSubcommandsTest {
   }
 
   @Test
-  void aGroupFollowsLinksWhenItIsToldTo() {
+  void createPassesResolveLinksAndTheStartPositionToTheServer() {
     assertThat(run("create")).isZero();
     assertThat(run("create", "--resolve-links", "--from", "start")).isZero();
     assertThat(created.getFirst().getSettings().getResolveLinks()).isFalse();

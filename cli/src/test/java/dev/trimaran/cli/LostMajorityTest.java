@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** One node of three runs: it answers, but decides nothing. */
+/** Only one of three nodes is running, so it responds but has no quorum. */
 @Tag("slow")
 class LostMajorityTest {
 
@@ -77,7 +77,7 @@ class LostMajorityTest {
   }
 
   @Test
-  void aReadSaysThatTheNodeKnowsNoLeader() {
+  void aReadReportsThatThereIsNoLeader() {
     assertFails(
         1,
         "the cluster is currently unavailable: 1 of 3 nodes can be reached, and none of them knows a leader",
@@ -86,7 +86,7 @@ class LostMajorityTest {
   }
 
   @Test
-  void aWriteSaysSoTooAndThatItMayHaveHappened() {
+  void aWriteReportsNoLeaderAndAnUnknownOutcome() {
     // The outcome is unknown only if the write reaches the node before the timeout expires.
     assertFails(
         5,

@@ -120,7 +120,7 @@ class MemberCommandsIT {
     assertRejected("up --nodes 0", 2, "1 to 9 nodes");
     assertThat(cluster.run("member list -o json")).isEqualTo(before);
 
-    // A member with a wrong address never counts, so it can be corrected or removed.
+    // A member with a wrong address never counts toward a quorum, so it can be updated or removed.
     assertThat(cluster.run("member add n2 " + peer + " --no-wait"))
         .contains("--name n2 --listen-peer " + peer + " --advertise-peer " + peer + " --join ");
     cluster.run("kv put k v");

@@ -94,7 +94,7 @@ public final class ProcessCluster implements AutoCloseable {
     return line.substring(0, end) + options + line.substring(end);
   }
 
-  /** Runs {@code up} on the existing cluster, and remembers the addresses that it reports. */
+  /** Runs {@code up} on the existing cluster, and records the addresses that it reports. */
   Invocation up(String flags) throws IOException {
     Invocation result = attempt("up -o json" + flags);
     assertThat(result.exit()).as(result.err()).isZero();

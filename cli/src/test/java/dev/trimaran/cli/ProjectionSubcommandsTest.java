@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code trimaran proj} where there is no event store to speak to. */
+/** Runs {@code trimaran proj} without an event store. */
 class ProjectionSubcommandsTest {
 
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -50,7 +50,7 @@ class ProjectionSubcommandsTest {
   }
 
   @Test
-  void aDatabaseThatIsNotThereIsNotMade() throws IOException {
+  void aMissingDatabaseIsReportedAndNotCreated() throws IOException {
     String name = directory.resolve("typo").toString();
     for (String url :
         new String[] {
@@ -68,7 +68,7 @@ class ProjectionSubcommandsTest {
   }
 
   @Test
-  void whatIsNotThereIsExitCode4() throws IOException {
+  void aMissingProjectionOrFileGivesExitCode4() throws IOException {
     Files.createFile(directory.resolve("read-models.db"));
     assertThat(run("proj", "explain", "balances", "--db", database())).isEqualTo(4);
     assertThat(run("proj", "reset", "balances", "--db", database())).isEqualTo(4);
@@ -77,7 +77,7 @@ class ProjectionSubcommandsTest {
   }
 
   @Test
-  void passwordsAreNotTold() throws SQLException {
+  void errorsDoNotRevealDatabasePasswords() throws SQLException {
     String secret = "jdbc:h2:" + directory.resolve("h2") + ";USER=sa;PASSWORD=hush";
     DriverManager.getConnection(secret).close();
     assertThat(run("proj", "explain", "balances", "--db", secret)).isEqualTo(4);
@@ -88,7 +88,7 @@ class ProjectionSubcommandsTest {
   }
 
   @Test
-  void whatIsNoProjectionIsSaidSo() throws IOException {
+  void rejectsAFileWithoutAProjectionHeader() throws IOException {
     Path file = described("SELECT 1;");
     assertThat(run("proj", "run", file.toString(), "--db", database())).isEqualTo(1);
     assertThat(err.toString(StandardCharsets.UTF_8)).contains("-- projection NAME");
@@ -96,7 +96,7 @@ class ProjectionSubcommandsTest {
 
   @Test
   @Tag("slow")
-  void anEventStoreThatIsAwayIsExitCode3() throws IOException {
+  void anUnreachableEventStoreGivesExitCode3() throws IOException {
     Path file = described("-- projection none\n-- on Opened\nSELECT 1;");
     String[] line = {
       "proj",

@@ -75,7 +75,7 @@ class ScavengeCommandTest {
   }
 
   @Test
-  void aNodeThatIsDownIsNamed() {
+  void reportsAnUnreachableNodeAndScavengesTheReachableNode() {
     String here = "127.0.0.1:" + node.getPort();
     String down = "127.0.0.1:" + FreePorts.pick();
     assertThat(scavenge(here + "," + down, "table")).isZero();
@@ -87,7 +87,7 @@ class ScavengeCommandTest {
   }
 
   @Test
-  void nobodyIsThere() {
+  void exitsWithCode3IfNoNodeIsReachable() {
     assertThat(scavenge("127.0.0.1:" + FreePorts.pick(), "table")).isEqualTo(3);
   }
 }

@@ -125,7 +125,7 @@ class SecureClusterIT {
 
   @Test
   @Order(2)
-  void etcdctlWorksAsPrinted() throws Exception {
+  void thePrintedEtcdctlCommandWorks() throws Exception {
     requireProgram("etcdctl");
     assertThat(cluster.shell(printed("etcdctl")).out()).contains("world");
 
@@ -141,7 +141,7 @@ class SecureClusterIT {
 
   @Test
   @Order(2)
-  void redisCliWorksAsPrinted() throws Exception {
+  void thePrintedRedisCliCommandWorks() throws Exception {
     requireProgram("redis-cli");
     String line = printed("redis-cli");
     assertThat(cluster.shell(line).out()).isEqualTo("OK\n");
@@ -150,7 +150,7 @@ class SecureClusterIT {
 
   @Test
   @Order(2)
-  void jetcdLogsInWithACertificateOrAPassword() throws Exception {
+  void jetcdAuthenticatesWithACertificateOrAPassword() throws Exception {
     ByteSequence key = ByteSequence.from("jetcd", UTF_8);
     try (Client client = jetcd("root").build()) {
       client.getKVClient().put(key, key).get();
@@ -230,7 +230,7 @@ class SecureClusterIT {
 
   @Test
   @Order(2)
-  void httpRequestsNeedTheLoginOfTheirPort() throws Exception {
+  void eachHttpPortRequiresItsOwnCredentials() throws Exception {
     requireProgram("curl");
     String root = cluster.tlsOptions("root");
     String app = cluster.tlsOptions("app");

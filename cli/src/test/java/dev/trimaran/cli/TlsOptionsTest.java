@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Verbs that speak to an event store whose certificate no public authority has signed. */
+/** Runs subcommands against servers whose certificate is not signed by a public CA. */
 @Tag("slow")
 class TlsOptionsTest {
 
@@ -48,7 +48,7 @@ class TlsOptionsTest {
 
   private final ByteArrayOutputStream said = new ByteArrayOutputStream();
 
-  /** One certificate, for 127.0.0.1 alone. */
+  /** Creates a certificate that is valid only for 127.0.0.1. */
   @BeforeAll
   static void certify() throws IOException {
     Credential.selfSigned(CertificateRequest.server("node", "127.0.0.1"))
@@ -77,7 +77,7 @@ class TlsOptionsTest {
     return said.toString(UTF_8);
   }
 
-  /** Scavenges a node, which is enough of a conversation. */
+  /** Runs a scavenge to exercise the connection, and returns the exit code. */
   private int speak(ServerCredentials node, String host, String... flags) throws IOException {
     Server server =
         NettyServerBuilder.forAddress(
@@ -100,14 +100,14 @@ class TlsOptionsTest {
   }
 
   @Test
-  void whoIsNamedIsTrusted() throws IOException {
+  void trustsTheCertificateGivenWithTlsCa() throws IOException {
     int exit = speak(encrypted(), "127.0.0.1", "--tls-ca", file("CERTIFICATE").toString());
     assertThat(exit).as(said()).isZero();
     assertThat(said()).contains("the-id");
   }
 
   @Test
-  void whoIsNotTrustedIsToldInWords() throws IOException {
+  void explainsAnUntrustedServerCertificate() throws IOException {
     assertThat(speak(encrypted(), "127.0.0.1", "--tls")).isEqualTo(3);
     assertThat(said())
         .contains("not signed by a trusted authority", "--tls-ca")
@@ -122,7 +122,7 @@ class TlsOptionsTest {
   }
 
   @Test
-  void eachSideIsToldWhatTheOtherSpeaks() throws IOException {
+  void explainsAMismatchBetweenTlsAndClearText() throws IOException {
     assertThat(speak(encrypted(), "127.0.0.1")).isEqualTo(3);
     assertThat(said())
         .contains("uses TLS, but the connection was made in clear text", "--tls-ca")
@@ -148,7 +148,7 @@ class TlsOptionsTest {
     try (Socket client = context().getSocketFactory().createSocket(cache.accept(), null, true);
         var lines = new BufferedReader(new InputStreamReader(client.getInputStream(), UTF_8))) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        if (line.startsWith("*")) { // the length of a command; that of its name and the name follow
+        if (line.startsWith("*")) { // an array header; the name follows its length
           lines.readLine();
           boolean greets = "HELLO".equals(lines.readLine());
           String reply = greets ? "*2\r\n+proto\r\n:2\r\n" : "+OK\r\n";
@@ -156,7 +156,7 @@ class TlsOptionsTest {
         }
       }
     } catch (IOException e) {
-      // The command refused the certificate: its exit code says so.
+      // The CLI rejected the certificate. The test checks its exit code.
     }
   }
 
@@ -172,7 +172,7 @@ class TlsOptionsTest {
   }
 
   @Test
-  void aCacheIsTrustedByItsCertificateToo() throws IOException {
+  void cacheCommandsVerifyTheServerCertificate() throws IOException {
     int exit = speakToCache("--tls-ca", file("CERTIFICATE").toString());
     assertThat(exit).as(said()).isZero();
     assertThat(said()).contains("OK");
@@ -181,7 +181,7 @@ class TlsOptionsTest {
   }
 
   @Test
-  void theStatusOfALocalClusterIsAskedAsItWasStarted() throws IOException {
+  void statusUsesTheCaStoredInTheClusterDirectory() throws IOException {
     HttpsServer node =
         HttpsServer.create(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.pick()), 0);

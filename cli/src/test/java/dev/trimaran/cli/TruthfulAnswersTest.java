@@ -43,7 +43,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the command reports when a server lacks something, goes away, or is the wrong server. */
+/**
+ * Checks the CLI's output for missing data, lost connections and endpoints of the wrong service.
+ */
 class TruthfulAnswersTest {
 
   private final List<AutoCloseable> servers = new ArrayList<>();
@@ -65,9 +67,7 @@ class TruthfulAnswersTest {
     return "127.0.0.1:" + server.getPort();
   }
 
-  /**
-   * A server that answers each chunk of input with the reply to it, or hangs up on an empty reply.
-   */
+  /** Starts a server that replies to each chunk of input, or disconnects if the reply is empty. */
   private String serveText(Function<String, String> replies) throws IOException {
     var listener = new ServerSocket(FreePorts.pick(), 8, InetAddress.getLoopbackAddress());
     servers.add(listener);
@@ -107,7 +107,7 @@ class TruthfulAnswersTest {
   }
 
   @Test
-  void aPortOfAnotherServiceIsNamed() throws IOException {
+  void suggestsCheckingThePortWhenAnotherServiceResponds() throws IOException {
     String grpc = serve();
     String http =
         serveText(_ -> "HTTP/1.1 404 Not Found\r\nContent-Length: 14\r\n\r\n{\"error\":\"no\"}");
@@ -121,7 +121,7 @@ class TruthfulAnswersTest {
   }
 
   @Test
-  void statusNamesTheMembersThatItHasNotAsked() throws IOException {
+  void statusListsTheMembersThatItDidNotQuery() throws IOException {
     String address =
         serve(
             new MaintenanceGrpc.MaintenanceImplBase() {
@@ -191,7 +191,7 @@ class TruthfulAnswersTest {
   }
 
   @Test
-  void aFollowerLeadsToTheLeader() throws IOException {
+  void followsARedirectFromAFollowerToTheLeader() throws IOException {
     String leader =
         serve(
             new PersistentSubscriptionsGrpc.PersistentSubscriptionsImplBase() {
@@ -268,7 +268,7 @@ class TruthfulAnswersTest {
   }
 
   @Test
-  void anEventStoreThatCrashesDuringAWriteLeavesTheOutcomeOpen() throws IOException {
+  void reportsAnUnknownOutcomeIfTheEventStoreCrashesDuringAWrite() throws IOException {
     String emptySettingsFrame = "\0\0\0\4\0\0\0\0\0";
     String ignoredFrame = "\0\0\0\77\0\0\0\0\0";
     String address =
@@ -281,13 +281,13 @@ class TruthfulAnswersTest {
   }
 
   @Test
-  void aCacheThatCrashesDuringAWriteLeavesTheOutcomeOpen() throws IOException {
+  void reportsAnUnknownOutcomeIfTheCacheCrashesDuringAWrite() throws IOException {
     Invocation.of("cache set k v --timeout 30s --endpoint redis://" + serveCache(""))
         .assertFails(5, "may or may not have happened");
   }
 
   @Test
-  void aCachedValueIsPrintedAsItIs() throws IOException {
+  void cacheGetPreservesTrailingSpacesAndBinaryValues() throws IOException {
     assertThat(
             Invocation.of("cache get k --timeout 30s --endpoint " + serveCache("$2\r\na \r\n"))
                 .out())
@@ -300,7 +300,7 @@ class TruthfulAnswersTest {
   }
 
   @Test
-  void aMistypedSectionOrTypeIsNotAnEmptyAnswer() throws IOException {
+  void rejectsAnUnknownInfoSectionOrKeyType() throws IOException {
     Invocation.of("cache info memroy --timeout 30s --endpoint " + serveCache("$0\r\n\r\n"))
         .assertFails(4, "no section memroy");
     Invocation.of(

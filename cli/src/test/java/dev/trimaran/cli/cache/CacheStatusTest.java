@@ -6,7 +6,7 @@ import dev.trimaran.admin.connection.cache.InfoFields;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What is read from the text of {@code INFO}. */
+/** Parses a cache's status from its {@code INFO} reply. */
 final class CacheStatusTest {
 
   private static final String TEXT =
@@ -31,7 +31,7 @@ final class CacheStatusTest {
       """;
 
   @Test
-  void itsNumbersAreRead() {
+  void parsesTheStatisticsInAnInfoReply() {
     CacheStatus status = CacheStatus.of("h:1", InfoFields.of(TEXT));
     assertThat(status)
         .isEqualTo(new CacheStatus("h:1", 15, 5000, 9000, 3, 7, 3, 1, 4, true, Optional.empty()));
@@ -40,7 +40,7 @@ final class CacheStatusTest {
   }
 
   @Test
-  void whatIsNotToldIsNothing() {
+  void missingInfoFieldsDefaultToZero() {
     CacheStatus status = CacheStatus.of("h:1", InfoFields.of("redis_version:7.0.15\r\n"));
     assertThat(status)
         .isEqualTo(new CacheStatus("h:1", 0, 0, 0, 0, 0, 0, 0, 0, false, Optional.empty()));

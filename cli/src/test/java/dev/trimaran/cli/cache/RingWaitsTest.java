@@ -23,7 +23,7 @@ final class RingWaitsTest {
   }
 
   @Test
-  void eachWaitFollowsTheSummaryOnALineOfItsOwn() {
+  void printsEachFailoverWaitOnItsOwnLineAfterTheSummary() {
     assertThat(printed(Map.of("ring_node", "n1", "ring_waiting", "0 waits for n2; 1 waits for n3")))
         .hasSize(3)
         .endsWith("0 waits for n2", "1 waits for n3");

@@ -160,7 +160,7 @@ class CredentialLookupTest {
   }
 
   @Test
-  void aDeniedRequestNamesTheLineThatLooksLikeAMistake() throws IOException {
+  void anAuthenticationErrorCitesASuspiciousLineInTheCredentialsFile() throws IOException {
     Path file =
         Files.writeString(directory.resolve("prod.conf"), "cache-password = a ; production");
     CommandLine command = new CommandLine(tls);

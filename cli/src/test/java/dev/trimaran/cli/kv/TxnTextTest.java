@@ -25,7 +25,7 @@ class TxnTextTest {
         "lease(\"k\") = \"3\"    | LEASE   | EQUAL",
         "val(\"k\") = \"3\"      | VALUE   | EQUAL"
       })
-  void comparisons(String line, String target, String result) {
+  void parsesTheTargetAndOperatorOfAComparison(String line, String target, String result) {
     EtcdMessage compare = TxnText.compare(line);
     assertThat(text(compare, "key")).isEqualTo("k");
     assertThat(compare.text("target")).isEqualTo(target);
@@ -40,7 +40,7 @@ class TxnTextTest {
   }
 
   @Test
-  void quotesKeepBlanksAndQuotes() {
+  void quotedStringsKeepSpacesAndEscapedQuotes() {
     EtcdMessage compare = TxnText.compare("value(\"a (b)\") = \"say \\\"x\\\"\"");
     assertThat(text(compare, "key")).isEqualTo("a (b)");
     assertThat(text(compare, "value")).isEqualTo("say \"x\"");
@@ -84,7 +84,7 @@ class TxnTextTest {
         "value(k) = red",
         "val(\"\\x6b\") = \"r\\u0065d\"",
       })
-  void aComparisonMeansWhatItSays(String line) {
+  void parsesEquivalentFormsOfAComparison(String line) {
     EtcdMessage compare = TxnText.compare(line);
     assertThat(text(compare, "key")).isEqualTo("k");
     assertThat(compare.text("result")).isEqualTo("EQUAL");
@@ -109,12 +109,12 @@ class TxnTextTest {
         "value(\"k\")",
         "value(\"k\") =",
       })
-  void aComparisonThatCouldMeanSomethingElseIsRefused(String line) {
+  void rejectsAnAmbiguousComparison(String line) {
     assertThatThrownBy(() -> TxnText.compare(line)).isInstanceOf(TrimaranException.class);
   }
 
   @Test
-  void operations() {
+  void parsesPutGetAndDeleteOperations() {
     EtcdMessage put = TxnText.operation("put 'a key' \"a value\" --prev-kv");
     assertThat(text(put.message("request_put"), "key")).isEqualTo("a key");
     assertThat(text(put.message("request_put"), "value")).isEqualTo("a value");
@@ -129,19 +129,19 @@ class TxnTextTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"", "jump", "put k", "get", "del k --limit 1", "put 'k v", "put k \"a\"b"})
-  void operationsThatMakeNoSense(String line) {
+  void rejectsMalformedOperations(String line) {
     assertThatThrownBy(() -> TxnText.operation(line)).isInstanceOf(TrimaranException.class);
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"", "mod(k)", "age(\"k\") = \"1\"", "mod(\"k\") = \"x\"", "mod(\"k\") ~ 1"})
-  void comparisonsThatMakeNoSense(String line) {
+  void rejectsMalformedComparisons(String line) {
     assertThatThrownBy(() -> TxnText.compare(line)).isInstanceOf(TrimaranException.class);
   }
 
   @Test
-  void theKeyAfterAPrefix() {
+  void computesTheRangeEndOfAPrefix() {
     assertThat(KeyRange.afterPrefix(bytes(1, 2))).isEqualTo(bytes(1, 3));
     assertThat(KeyRange.afterPrefix(bytes(1, 0xff))).isEqualTo(bytes(2));
     assertThat(KeyRange.afterPrefix(bytes(0xff, 0xff))).isEqualTo(bytes(0));

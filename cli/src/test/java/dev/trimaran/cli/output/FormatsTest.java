@@ -26,7 +26,7 @@ class FormatsTest {
   }
 
   @Test
-  void json() {
+  void writesJsonWithEscapedStrings() {
     assertThat(Json.write(sample()))
         .isEqualTo(
             "{\"items\":[{\"key\":\"a\\\"b\\\\c\\n\\u0001é\",\"n\":7},{}],"
@@ -36,7 +36,7 @@ class FormatsTest {
   }
 
   @Test
-  void yaml() {
+  void writesNestedMapsAndListsAsYaml() {
     assertThat(Yaml.write(sample()))
         .isEqualTo(
             """
@@ -58,7 +58,7 @@ class FormatsTest {
   }
 
   @Test
-  void table() {
+  void alignsTableColumns() {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
     new Table("A", "LONG").row("wide cell", 1).row("x", "").print(out);

@@ -36,7 +36,7 @@ class DatabaseOptionsTest {
   @TempDir private Path directory = Path.of("");
 
   @Test
-  void aReadModelThatLacksEventsIsNotToldToBeWhole() throws Exception {
+  void reportsAReadModelWithQuarantinedStreamsAsIncomplete() throws Exception {
     byte[] nothing = "{}".getBytes(StandardCharsets.UTF_8);
     var opened =
         new ProposedEvent(

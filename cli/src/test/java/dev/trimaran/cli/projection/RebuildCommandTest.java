@@ -20,7 +20,7 @@ class RebuildCommandTest {
   @TempDir private Path directory = Path.of("");
 
   @Test
-  void whatWasNeverBuiltIsNotRebuiltFromNothing() throws Exception {
+  void rejectsRebuildingAProjectionThatDoesNotExist() throws Exception {
     Path file = directory.resolve("seen.sql");
     Files.writeString(file, "-- projection seen\n-- on Opened\nSELECT 1;\n");
     var out = new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** {@code trimaran proj reset} removes what nobody can bring back as it was, so it asks. */
+/** {@code trimaran proj reset} cannot be undone, so it asks for confirmation. */
 class ResetCommandTest {
 
   private final ByteArrayOutputStream told = new ByteArrayOutputStream();
@@ -52,7 +52,7 @@ class ResetCommandTest {
   }
 
   @Test
-  void withoutAYesNothingIsDone() {
+  void resetChangesNothingWithoutConfirmation() {
     for (String typed : new String[] {"", "\n", "no\n"}) {
       assertThatThrownBy(() -> reset(typed, "seen", "--db", url))
           .isInstanceOf(TrimaranException.class)
@@ -63,7 +63,7 @@ class ResetCommandTest {
   }
 
   @Test
-  void aYesIsTypedOrGivenBefore() throws Exception {
+  void resetIsConfirmedAtThePromptOrWithTheYesFlag() throws Exception {
     reset("y\n", "seen", "--db", url);
     assertThat(isThere()).isFalse();
     build();
@@ -72,7 +72,7 @@ class ResetCommandTest {
   }
 
   @Test
-  void whatIsNotThereIsToldBeforeAnythingIsAsked() {
+  void reportsAnUnknownProjectionWithoutPrompting() {
     assertThatThrownBy(() -> reset("", "other", "--db", url))
         .isInstanceOf(TrimaranException.class)
         .hasMessageContaining("there is no projection other");

@@ -32,7 +32,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code trimaran proj run --once} ends, whether it gets to the last event or cannot. */
+/**
+ * {@code trimaran proj run --once} exits both when it has caught up and when it cannot continue.
+ */
 class RunCommandTest {
 
   private static final String MODEL =
@@ -74,7 +76,7 @@ class RunCommandTest {
   }
 
   @Test
-  void aTableThatCannotBeCreatedEndsIt() {
+  void failsIfATableCannotBeCreated() {
     open();
     assertThatThrownBy(() -> runOnce(String.format(Locale.ROOT, MODEL, 1, "PRIMARY KY")))
         .isInstanceOf(ProjectionException.class)
@@ -83,7 +85,7 @@ class RunCommandTest {
   }
 
   @Test
-  void tablesOfAnotherVersionDoNotCountAsShown() throws Exception {
+  void failsIfAnotherProjectionVersionBuiltTheTables() throws Exception {
     open();
     runOnce(String.format(Locale.ROOT, MODEL, 1, ""));
     assertThat(told.toString(StandardCharsets.UTF_8)).contains("seen has processed all events");
@@ -130,7 +132,7 @@ class RunCommandTest {
         "jdbc:postgresql://ann:secret@localhost/x",
         "jdbc:postgresql://localhost:port/x?user=ann&password=secret"
       })
-  void anAddressThatNoDriverTakesEndsIt(String url) {
+  void failsIfNoJdbcDriverAcceptsTheUrl(String url) {
     open();
     assertThatThrownBy(() -> runOnce(String.format(Locale.ROOT, MODEL, 1, ""), url))
         .isInstanceOf(ProjectionException.class)
@@ -141,7 +143,7 @@ class RunCommandTest {
 
   @Test
   @Tag("slow")
-  void aWrongPasswordEndsIt() throws Exception {
+  void failsIfTheDatabasePasswordIsWrong() throws Exception {
     open();
     String url = "jdbc:h2:mem:locked;DB_CLOSE_DELAY=-1;USER=ann;PASSWORD=";
     runOnce(String.format(Locale.ROOT, MODEL, 1, ""), url + "right");
@@ -151,7 +153,7 @@ class RunCommandTest {
   }
 
   @Test
-  void aFileThatCannotBeWrittenEndsIt() throws Exception {
+  void failsIfTheDatabaseIsReadOnly() throws Exception {
     open();
     runOnce(String.format(Locale.ROOT, MODEL, 1, ""));
     open();

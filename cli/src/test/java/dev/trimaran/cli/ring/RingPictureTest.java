@@ -18,7 +18,8 @@ class RingPictureTest {
   }
 
   /**
-   * The first node is primary where it is chosen; the other is primary elsewhere, without a copy.
+   * The first node is the primary of the selected shards. The second node is the primary of the
+   * remaining shards, which have no other replica.
    */
   private static String picture(String first, String second, IntPredicate chosen, boolean listed) {
     List<List<Object>> vnodes =
@@ -43,7 +44,7 @@ class RingPictureTest {
   }
 
   @Test
-  void fewRangesAreListed() {
+  void listsSlotRangesWhenThereAreFew() {
     assertThat(picture("n1", "n2", vnode -> vnode < 64, false))
         .containsPattern("0-4095 +n1 +n2\n4096-16383 +n2 +-\n")
         .contains("50 %")
@@ -51,7 +52,7 @@ class RingPictureTest {
   }
 
   @Test
-  void manyRangesAreAMapUnlessTheListIsAskedFor() {
+  void drawsManySlotRangesAsAMapUnlessAListIsRequested() {
     assertThat(picture("n1", "n2", vnode -> vnode % 2 == 0, false))
         .contains("1 = n1, 2 = n2", "primary  " + "12".repeat(32), "replica  " + "2.".repeat(32))
         .hasLineCount(15);

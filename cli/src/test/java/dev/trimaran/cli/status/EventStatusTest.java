@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** What is read from the metrics of an event store. */
+/** Parses an event store's status from its metrics. */
 final class EventStatusTest {
 
   @Test
-  void itsNumbersAreRead() {
+  void parsesTheStatusFromPrometheusMetrics() {
     String text =
         """
         # HELP trimaran_events_events Events recorded.
@@ -27,7 +27,7 @@ final class EventStatusTest {
   }
 
   @Test
-  void whatIsNotToldIsNothing() {
+  void missingMetricsDefaultToZero() {
     assertThat(EventStatus.of("h:1", "")).isEqualTo(new EventStatus("h:1", false, 0, 0, 0, 0, 0));
   }
 }

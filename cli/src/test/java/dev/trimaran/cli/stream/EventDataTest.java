@@ -29,7 +29,7 @@ class EventDataTest {
   }
 
   @Test
-  void aFileOfTwoEventsHasTwoHoweverItWasSaved() throws IOException {
+  void readsTheSameEventsRegardlessOfEncodingAndLineEndings() throws IOException {
     String windows = TWO.replace("\n", "\r\n");
     List<byte[]> forms =
         List.of(
@@ -46,7 +46,7 @@ class EventDataTest {
   }
 
   @Test
-  void aFaultIsNamedWithItsLine() {
+  void reportsTheLineNumberOfInvalidInput() {
     assertThatThrownBy(() -> events("{}\n\n{total: 12}\n".getBytes(UTF_8)))
         .isInstanceOf(TrimaranException.class)
         .hasMessageStartingWith("line 3 is not valid JSON: ");
@@ -71,7 +71,7 @@ class EventDataTest {
         "NaN",
         "{\"a\": 1}}"
       })
-  void whatIsNoJsonIsRefused(String text) {
+  void rejectsInvalidJsonUnlessTheDataIsBinary(String text) {
     assertThatThrownBy(() -> EventData.fromArgument(text, false))
         .isInstanceOf(TrimaranException.class)
         .hasMessageStartingWith("DATA is not valid JSON: ");
@@ -80,14 +80,14 @@ class EventDataTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"{}", " {\"total\": 12} ", "[1, 2]", "\"é\"", "12", "null", "1e3"})
-  void jsonIsStoredAsItWasTyped(String text) throws IOException {
+  void preservesJsonTextVerbatim(String text) throws IOException {
     assertThat(EventData.fromArgument(text, false).toStringUtf8()).isEqualTo(text);
     assertThat(EventData.readAll(in((text + "\r\n").getBytes(UTF_8)), false).toStringUtf8())
         .isEqualTo(text);
   }
 
   @Test
-  void binaryDataIsNotTouched() throws IOException {
+  void preservesBinaryData() throws IOException {
     byte[] bytes = {(byte) 0xFF, 0, '\r', '\n', '\n'};
     assertThat(EventData.readAll(in(bytes), true).toByteArray()).isEqualTo(bytes);
   }

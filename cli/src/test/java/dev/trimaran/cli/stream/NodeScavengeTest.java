@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What a node's figures say of a scavenge. */
+/** Parses the progress of a scavenge from a node's statistics. */
 final class NodeScavengeTest {
 
   @Test
-  void aBarForWhoWatches() {
+  void rendersScavengeStatisticsAsAProgressBar() {
     Map<String, String> stats =
         Map.of(
             "es-scavenge-id", "x",
@@ -25,7 +25,7 @@ final class NodeScavengeTest {
   }
 
   @Test
-  void whoDoesNotTellIsKnownAndHasNone() {
+  void detectsANodeWithoutScavengeStatistics() {
     Map<String, String> stats = Map.of("proc-mem", "many");
     assertThat(NodeScavenge.isReported(stats)).isFalse();
     assertThat(NodeScavenge.of(stats).bar("h:1")).contains("0/0 segments");

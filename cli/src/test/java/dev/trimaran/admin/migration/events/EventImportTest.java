@@ -245,7 +245,7 @@ class EventImportTest {
   }
 
   @Test
-  void whatCannotBeKeptIsNamed() throws IOException {
+  void reportsUsersProjectionsAndEventsThatCannotBeImported() throws IOException {
     source.add("a-1", 0, "Placed", "{}");
     source.add(
         "$projections-$by_category", 0, "$ProjectionUpdated", "{\"query\":\"first\\r\\n-\"}");
@@ -329,7 +329,7 @@ class EventImportTest {
   }
 
   @Test
-  void theComparisonNamesDifferences() {
+  void verificationReportsMissingExtraAndChangedEvents() {
     for (int i = 0; i < 5; i++) {
       source.add("a-1", i, "Placed", "{}");
     }

@@ -91,7 +91,7 @@ class CacheExportTest {
   }
 
   @Test
-  void aBackupOfRedisHasEachKeyOnceAndNamesAKeyThatFails() throws IOException {
+  void aRedisBackupDeduplicatesKeysAndReportsAKeyThatCannotBeDumped() throws IOException {
     cache.client.run("MSET a 1 b 2");
     try (var redis = new AlteredServer(cache.address)) {
       redis.replies.put("INFO server", () -> "redis_version:7.0.0");

@@ -62,7 +62,7 @@ class RedisClusterImportIT {
   @ParameterizedTest
   @ValueSource(ints = {1, 256})
   @Tag("soak")
-  void theImportSurvivesAFailoverAndTheDataGoesBack(int shards) throws IOException {
+  void importsThroughAFailoverAndMigratesBackToRedis(int shards) throws IOException {
     cluster.create("up --no-events --cache-vnodes " + shards);
     try (OriginalServer source = redis("source");
         Client survivor = new Client(nodes().getLast())) {
@@ -120,7 +120,7 @@ class RedisClusterImportIT {
       Files.delete(directory.resolve("state"));
       importFrom(nodes().getLast(), "--overwrite " + target).assertFails(2, "is also the target");
 
-      // On the way back, the other nodes of the cluster are the same source.
+      // When migrating back, all nodes of the cluster count as the same source.
       client.run("DEL large");
       String back = "--follow --overwrite --endpoints " + source.address;
       command =

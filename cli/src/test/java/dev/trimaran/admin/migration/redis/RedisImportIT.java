@@ -81,8 +81,7 @@ class RedisImportIT {
   @ParameterizedTest
   @EnumSource
   @Tag("soak")
-  void everyTypeIsImportedUnderWritesExportedAndLoadedByTheOriginal(Release release)
-      throws IOException {
+  void everyTypeIsImportedUnderWritesAndExportedBackToRedis(Release release) throws IOException {
     OriginalServer source = start(release, "source");
     SampleData.fill(source.client);
     source.client.repeat(3000, "SET filler:# #");
@@ -116,7 +115,7 @@ class RedisImportIT {
   @ParameterizedTest
   @EnumSource
   @Tag("soak")
-  void theWayBackWorksLive(Release release) throws IOException {
+  void migratesBackToRedisUnderWrites(Release release) throws IOException {
     OriginalServer original = start(release, "target");
     SampleData.fill(cache.client);
     if (release == Release.REDIS_7_0) {
@@ -153,7 +152,7 @@ class RedisImportIT {
   }
 
   @Test
-  void unsupportedCommandsAndDataAreNamed() throws IOException {
+  void reportsUnsupportedCommandsAndDataTypes() throws IOException {
     OriginalServer source = start(Release.REDIS_8_8, "source");
     source.client.run("SET kept 1", "ARSET array 0 a", "VADD vectors VALUES 2 1 0 a");
     importFrom(source.address, "")

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Imports from one in-process cache into another. {@link RedisImportIT} uses the originals. */
+/** Imports between two in-process caches. {@link RedisImportIT} uses Redis and Valkey. */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("slow")
 class RedisImportTest {
@@ -86,7 +86,7 @@ class RedisImportTest {
   }
 
   @Test
-  void theComparisonNamesEachKindOfDifferenceAndOnlyOverwriteRepairsThem() throws IOException {
+  void verificationReportsDifferencesAndOnlyOverwriteRepairsThem() throws IOException {
     source.client.run("MSET value 1 ttl 1 missing 1");
     RunningCommand command = follow();
     target.client.run("MSET value 2 extra 1", "EXPIRE ttl 9999", "DEL missing");
@@ -157,7 +157,7 @@ class RedisImportTest {
   }
 
   @Test
-  void tooManyChangedKeysAreReplacedByAPass() {
+  void fallsBackToAFullScanWhenTooManyKeysChange() {
     var redis =
         new Source(
             Service.CACHE,
@@ -215,7 +215,7 @@ class RedisImportTest {
   }
 
   @Test
-  void anotherServerInTheUrlIsAcceptedOnlyByAnOverwriteThatFollowsTheError() throws IOException {
+  void aReplacedSourceIsAcceptedOnlyIfOverwriteIsAddedAfterTheError() throws IOException {
     try (var other = new InProcessCache()) {
       other.client.run("SET unrelated 1");
       String both = source.address + "," + other.address;
@@ -246,7 +246,7 @@ class RedisImportTest {
   }
 
   @Test
-  void noCommandStartsByEmptyingTheTarget() throws IOException {
+  void anEmptySourceIsRejectedEvenWithOverwrite() throws IOException {
     interrupt(source.address, "");
     source.client.run("FLUSHALL");
     start("").assertFails(4, "is empty");
@@ -256,7 +256,7 @@ class RedisImportTest {
   }
 
   @Test
-  void aStateFileWithoutAMarkResumesUnlessTheSourceIsYounger() throws IOException {
+  void resumesFromAnOldStateFileUnlessTheSourceHasRestarted() throws IOException {
     source.client.run("SET a 1");
     target.client.call("RESTORE", "deleted", "0", source.client.run("DUMP a").toString());
     String old =
@@ -295,7 +295,7 @@ class RedisImportTest {
   }
 
   @Test
-  void aManagedServiceIsCopiedWithTheCommandsThatItHas() throws IOException {
+  void importsFromAManagedServiceWithRestrictedCommands() throws IOException {
     source.client.run(
         "SET a 1", "HSET b c d", "SETRANGE large " + KeyPass.MAX_BATCH_BYTES + " end");
     try (var managed = new AlteredServer(source.address)) {
