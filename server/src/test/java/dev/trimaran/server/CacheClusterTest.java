@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
-/** Servers in this process whose caches are one cluster, with the table on their Raft group. */
+/** In-process servers that form a cache cluster and replicate its ownership table with Raft. */
 class CacheClusterTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
@@ -67,7 +67,7 @@ class CacheClusterTest {
 
   @Test
   @Tag("slow")
-  void storesThatNeverHadTheTableBeginItAndTheCacheOfOneGetsCopies() throws Exception {
+  void aStandaloneCacheBecomesReplicatedInAnExistingKvCluster() throws Exception {
     cluster.start(1, "--roles=kv,cache");
     cluster.start(2, "--roles=kv");
     cluster.start(3, "--roles=kv");
@@ -104,7 +104,7 @@ class CacheClusterTest {
 
   @Test
   @Tag("slow")
-  void votersOfTheCacheAloneComeBackAndOthersJoinOrAreRefused() throws Exception {
+  void cacheOnlyVotersRejoinAndNewNodesNeedTheSameShardCount() throws Exception {
     cluster.startAll("--roles=cache", WHOLE);
     try (Jedis client = client(1)) {
       client.set("key", "kept");

@@ -216,7 +216,7 @@ class ClientPortsTlsTest {
   }
 
   @Test
-  void theMemberPortAndTheProbePortOfACacheNodeDoTheSame() throws IOException {
+  void aCacheNodesMemberAndProbePortsVerifyClientsAndReloadTls() throws IOException {
     ServerConfig config = config("--roles=cache");
     try (var node = startReady(config)) {
       assertOnlyTrustedClientsAreServed(EnumSet.of(Port.CLIENT, Port.METRICS));
@@ -320,7 +320,7 @@ class ClientPortsTlsTest {
   }
 
   @Test
-  void aClearTextDashboardIsNoWayAroundClientCertificates() throws IOException {
+  void aClearTextDashboardDoesNotBypassClientCertificates() throws IOException {
     String dashboard = "http://" + at(Port.DASHBOARD.ordinal());
     try (var unused = startReady(config("--dashboard-listen=" + dashboard))) {
       for (String path :

@@ -30,7 +30,7 @@ import redis.clients.jedis.Jedis;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The dashboard's routes say how old their answers are, and leave out what they do not know. */
+/** The dashboard's routes report the age of their data, and omit unknown values. */
 class DashboardAnswersTest {
 
   @TempDir private Path directory = Path.of("");
@@ -44,7 +44,7 @@ class DashboardAnswersTest {
     return launch(single(directory, Map.of(), words));
   }
 
-  /** The first wanted line of an answer. */
+  /** Returns the first line of the response that matches the predicate. */
   private JsonNode first(String path, Predicate<JsonNode> wanted) throws IOException {
     var url = URI.create("http://127.0.0.1:" + ports.getFirst() + "/api/" + path).toURL();
     try (var in = new BufferedReader(new InputStreamReader(url.openStream(), UTF_8))) {
@@ -57,7 +57,7 @@ class DashboardAnswersTest {
   }
 
   @Test
-  void theFeedSaysWhenEachNodeLastAnswered() throws IOException {
+  void theFeedReportsWhenEachNodeLastResponded() throws IOException {
     try (var unused = start("--roles=cache", "--dashboard-nodes=n2=127.0.0.1:" + ports.getLast())) {
       JsonNode checkpoint =
           first(

@@ -41,7 +41,7 @@ class DashboardTest {
     return single(directory, environment, words);
   }
 
-  /** The whole answer, with its head. */
+  /** Returns the complete response, including its status line and headers. */
   private String ask(String request, String body, String... headers) throws IOException {
     List<String> lines = new ArrayList<>(List.of(request + " HTTP/1.0"));
     lines.addAll(List.of(headers));
@@ -57,7 +57,7 @@ class DashboardTest {
   }
 
   @Test
-  void itServesItsOwnPagesAndNoOtherSite() throws IOException {
+  void servesPagesAndTheApiButRejectsCrossSiteRequests() throws IOException {
     Path file = directory.resolve("trace.ndjson");
     try (var node = InProcessCluster.launch(config(Map.of(), "--trace-file=" + file))) {
       node.ready().join();
@@ -79,7 +79,7 @@ class DashboardTest {
   }
 
   @Test
-  void itIsNoWayRoundALogin() throws IOException {
+  void theDashboardDoesNotBypassCacheAuthentication() throws IOException {
     Map<String, String> secrets = new HashMap<>(Map.of("TRIMARAN_CACHE_PASSWORD", "of the cache"));
     String set = "{\"key\":\"k\",\"value\":\"v\"}";
     try (var unused = InProcessCluster.launch(config(secrets, "--roles=cache"))) {
@@ -140,7 +140,7 @@ class DashboardTest {
   }
 
   @Test
-  void idleCallersCannotUseUpTheFiles() throws IOException {
+  void idleConnectionsCannotExhaustFileDescriptors() throws IOException {
     List<Socket> idle = new ArrayList<>();
     try (var unused = InProcessCluster.launch(config(Map.of(), "--roles=cache"))) {
       for (int i = 0; i < 256; i++) {
@@ -162,7 +162,7 @@ class DashboardTest {
   }
 
   @Test
-  void whatIsOpenOrWrongIsRefusedAtTheStart() {
+  void rejectsInsecureOrInvalidSettingsAtStartup() {
     assertThatThrownBy(() -> config(Map.of(), "--dashboard-listen=0.0.0.0:7070"))
         .hasMessageContaining("other machines can reach");
     assertThatThrownBy(() -> config(Map.of(), "--trace-bytes=5")).hasMessageContaining("128kb");

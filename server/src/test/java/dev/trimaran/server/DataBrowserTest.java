@@ -373,7 +373,7 @@ class DataBrowserTest {
   }
 
   @Test
-  void cacheConnectionsAreReusedButGainNoAccessFromIt() throws IOException {
+  void cacheConnectionsAreReusedWithoutBypassingANewPassword() throws IOException {
     try (Jedis redis = redis(0)) {
       ok("GET data/entry", "key", "k");
       String accepted =
@@ -439,7 +439,7 @@ class DataBrowserTest {
           (sum, added) -> new Sum(sum.total() + added.amount()));
 
   @Test
-  void aStepThroughAStreamShowsTheToolkitsSnapshot() throws IOException {
+  void browsingAStreamShowsItsAggregateSnapshots() throws IOException {
     var log = RemoteEventLog.connect(requireNonNull(node.events()).address().toString());
     var snapshots = Snapshots.of(Sum.class, SnapshotPolicy.everyEvents(1000));
     try (var store = EventStore.over(log, JsonEvents.of(Added.class)).keeping(snapshots)) {
@@ -496,7 +496,7 @@ class DataBrowserTest {
   }
 
   @Test
-  void otherSitesAreRejected() throws IOException {
+  void crossSiteRequestsAreRejected() throws IOException {
     for (String route : ROUTES) {
       String request = route.replace(" ", " /api/");
       assertThat(http(port, request, "{}", "Origin: http://example.org\r\n").status())

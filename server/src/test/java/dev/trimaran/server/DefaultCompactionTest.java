@@ -77,7 +77,7 @@ class DefaultCompactionTest {
   }
 
   @Test
-  void anExplicitSettingWins() {
+  void anExplicitSettingOverridesTheDefaultCompaction() {
     try (var cluster = new InProcessCluster(directory, 1, QUOTA)) {
       assertKeepsHistory(cluster.startAll("--auto-compaction-retention=0"), 1, 0.8);
     }

@@ -119,7 +119,7 @@ class MemberServiceTest {
   }
 
   @Test
-  void aNameThatALeavingMemberSharesIsNotRemoved() throws Exception {
+  void rejectsRemovalByNameIfALeavingMemberHasTheSameName() throws Exception {
     try (RunningRoles roles = start()) {
       requireNonNull(roles.host()).members().addGate(member -> "its cache data to move");
       MembersBlockingStub members = at(client);

@@ -41,7 +41,7 @@ class RollingRestartTest {
   }
 
   @Test
-  void noPutFails() throws IOException {
+  void noPutFailsWhileFollowersRestart() throws IOException {
     try (var cluster = new InProcessCluster(directory, 3, "--election-timeout-ms=3000").startAll();
         KvClient client =
             KvClient.connect(
@@ -58,7 +58,7 @@ class RollingRestartTest {
   }
 
   @Test
-  void noAppendFails() throws IOException {
+  void noAppendFailsWhileFollowersRestart() throws IOException {
     try (var cluster =
         new InProcessCluster(directory, 3, "--roles=events", "--election-timeout-ms=3000")
             .startAll()) {

@@ -23,10 +23,10 @@ class RunningRolesTest {
     return single(directory.resolve("n1"), more);
   }
 
-  /** As where the disk with the data is not mounted. */
+  /** This happens when the data volume is not mounted. */
   @Test
   @Tag("slow")
-  void anExistingClusterNeedsTheDataOfItsStoresWhateverACacheHasLeft() throws IOException {
+  void clusterStateExistingRequiresStoreDataAndIgnoresCacheFiles() throws IOException {
     ServerConfig existing = config("--roles=kv,cache", "--initial-cluster-state=existing");
     assertThatThrownBy(() -> InProcessCluster.launch(existing).close())
         .isInstanceOf(IOException.class)

@@ -38,7 +38,9 @@ import redis.clients.jedis.exceptions.JedisDataException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** One node of all roles serves what dashboards and alerts ask for, with the right numbers. */
+/**
+ * A node with all roles exports correct values for the metrics that dashboards and alerts query.
+ */
 class ServedMetricsTest {
 
   /** The series in etcd's mixin, except those about peers. */
@@ -52,7 +54,7 @@ class ServedMetricsTest {
       etcd_disk_backend_commit_duration_seconds_bucket
       """;
 
-  /** The same for the dashboard and the alerts of redis_exporter. */
+  /** The series that the dashboard and the alerts of redis_exporter query. */
   private static final String OF_REDIS =
       """
       redis_up redis_uptime_in_seconds redis_connected_clients redis_blocked_clients
@@ -125,7 +127,10 @@ class ServedMetricsTest {
     }
   }
 
-  /** The samples by name and labels, once the page has all of these; some are a second old. */
+  /**
+   * Polls until the metrics contain all given strings, because some samples are a second old.
+   * Returns the samples by name and labels.
+   */
   private Map<String, Double> scrapeWith(String... parts) throws Exception {
     URI metrics = URI.create("http://127.0.0.1:" + cluster.port(1, Port.CLIENT) + "/metrics");
 
@@ -159,7 +164,7 @@ class ServedMetricsTest {
   }
 
   @Test
-  void whatTheyAskForIsServed() throws Exception {
+  void exportsTheMetricsThatDashboardsAndAlertsQuery() throws Exception {
 
     useCache();
     useEvents();

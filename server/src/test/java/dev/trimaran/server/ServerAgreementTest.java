@@ -43,7 +43,7 @@ class ServerAgreementTest {
   }
 
   @Test
-  void aWrongFounderStopsEvenIfItStartedFirst() throws IOException {
+  void aMisconfiguredInitialMemberStopsEvenIfItStartedFirst() throws IOException {
     String right = key("a");
     String on = "--events-authentication=on";
     try (InProcessCluster cluster = cluster(3, "events")) {
@@ -64,7 +64,7 @@ class ServerAgreementTest {
   }
 
   @Test
-  void aWrongNewMemberReportsWhyItWaitsAndThenItsRemoval() throws IOException {
+  void aNewMemberWithTheWrongMasterKeyWaitsUntilItIsRemoved() throws IOException {
     try (InProcessCluster cluster = cluster(1, "events").startAll(key("a"))) {
       Membership members = cluster.host(1).members();
       join(members.await(list -> list.members().getFirst().hasStarted()));

@@ -233,7 +233,7 @@ class ServerRecoveryTest {
   }
 
   @Test
-  void theFlagIsReadAsInEtcd() {
+  void parsesForceNewClusterAsEtcdDoes() {
     assertThat(forces(List.of(), Map.of())).isFalse();
     assertThat(forces(List.of("--force-new-cluster"), Map.of())).isTrue();
     assertThat(forces(List.of("--force-new-cluster=0"), Map.of())).isFalse();

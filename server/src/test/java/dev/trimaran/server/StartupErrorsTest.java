@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** What a server logs when it starts, and where the advice of its start-up errors leads. */
+/** Checks a server's startup log, and the advice in its startup errors. */
 class StartupErrorsTest {
 
   @TempDir Path directory;

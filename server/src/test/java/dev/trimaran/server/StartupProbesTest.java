@@ -31,7 +31,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What probes and clients get from a node that is still loading its data. */
+/** Checks how a node responds to probes and clients while it loads its data. */
 class StartupProbesTest {
 
   @TempDir private Path directory = Path.of("");
@@ -110,7 +110,7 @@ class StartupProbesTest {
   }
 
   @Test
-  void aWriteMovesOnFromALoadingNodeToOneThatServes() throws IOException {
+  void aWriteFailsOverFromALoadingNodeToAReadyNode() throws IOException {
     try (var unused = openProbes(config());
         var node =
             InProcessCluster.launch(config("--listen-client=127.0.0.1:0", "--listen-metrics="))) {
@@ -161,7 +161,7 @@ class StartupProbesTest {
   }
 
   @Test
-  void aCacheExportsTheMemoryLimitInForce() throws IOException {
+  void aCacheExportsItsEffectiveMemoryLimit() throws IOException {
     try (var node = InProcessCluster.launch(config("--roles=cache", "--cache-max-memory=1000gb"))) {
       long limit = limitOf(node);
       assertThat(limit).isBetween(1L, Runtime.getRuntime().maxMemory());

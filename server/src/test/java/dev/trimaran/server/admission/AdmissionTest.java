@@ -54,7 +54,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A port with a small account, whose services hold no memory of their own. */
+/** A port with a small memory budget, whose services hold no memory of their own. */
 @Tag("slow")
 class AdmissionTest {
   private static final String PUT = "etcdserverpb.KV/Put";
@@ -445,7 +445,7 @@ class AdmissionTest {
   }
 
   @Test
-  void aStopEndsWithUnfinishedRequestsAndUnreadReplies() throws IOException {
+  void shutdownDoesNotTimeOutOnUnfinishedRequestsOrUnreadReplies() throws IOException {
     RawHttp2 grpc = keep(new RawHttp2(port));
     grpc.open(PUT);
     grpc.finish(grpc.open(RANGE), EMPTY, 0);
@@ -466,7 +466,7 @@ class AdmissionTest {
   }
 
   @Test
-  void aStopDoesNotCountStalledPlainStreamsAsWork() throws IOException {
+  void shutdownDoesNotCountStalledPlainStreamsAsWork() throws IOException {
     RawClient frames = keep(RawClient.withFrames(port));
     frames.send(Frames.call(1, WATCH, "", new byte[0]));
     frames.send(Frames.call(2, RANGE_STREAM, "", new byte[0]));

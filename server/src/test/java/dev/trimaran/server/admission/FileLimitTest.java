@@ -11,13 +11,13 @@ class FileLimitTest {
   private static final long FILES = 1_024;
 
   private final AtomicLong open = new AtomicLong(100);
-  private final AtomicLong now = new AtomicLong(Long.MAX_VALUE); // it may run over
+  private final AtomicLong now = new AtomicLong(Long.MAX_VALUE); // may overflow
 
   private FileLimit connections() {
     return new FileLimit(FILES, open::get, now::get);
   }
 
-  /** Each connection that is taken opens a file. */
+  /** Accepts connections up to the limit. Each connection uses one file descriptor. */
   private int takeAll(FileLimit connections) {
     int taken = 0;
     while (taken < 10 * FILES && connections.tryAcquire()) {
@@ -28,14 +28,14 @@ class FileLimitTest {
   }
 
   @Test
-  void theNodeKeepsFilesForItself() {
+  void connectionsCannotUseTheReservedFileDescriptors() {
     FileLimit connections = connections();
     assertThat(takeAll(connections)).isEqualTo(774);
     assertThat(open).hasValue(FILES - FileLimit.RESERVED_FILES);
   }
 
   @Test
-  void whatIsClosedMakesRoomAfterAWhile() {
+  void closedFileDescriptorsBecomeAvailableAfterARecount() {
     FileLimit connections = connections();
     takeAll(connections);
     for (int i = 0; i < 5; i++) {
@@ -48,10 +48,10 @@ class FileLimitTest {
   }
 
   @Test
-  void filesOfOthersCount() {
+  void fileDescriptorsOfOtherComponentsCountTowardTheLimit() {
     FileLimit connections = connections();
     assertThat(connections.tryAcquire()).isTrue();
-    open.addAndGet(700); // clients of the cache, say
+    open.addAndGet(700); // for example, cache clients
     takeAll(connections);
     assertThat(open.get()).isLessThan(FILES - FileLimit.RESERVED_FILES + 100);
   }

@@ -59,7 +59,7 @@ class AgreementRulesTest {
   }
 
   @Test
-  void aConfirmedValueWinsAndATieWaits() {
+  void aNodeStopsIfAnotherMasterKeyIsConfirmedAndWaitsOnATie() {
     assertThat(keys("b", "a!").verdict()).isInstanceOf(Verdict.Stop.class);
     assertThat(keys("b", "b", "a!").verdict()).isInstanceOf(Verdict.Stop.class);
     assertThat(keys("off", "a!").verdict()).isInstanceOf(Verdict.Stop.class);
@@ -93,7 +93,7 @@ class AgreementRulesTest {
   }
 
   @Test
-  void aNodeThatMayBeWrongStartsButDoesNotEncrypt() {
+  void aNodeWithAnUnconfirmedMasterKeyStartsButDoesNotEncrypt() {
     for (SettingCheck check :
         List.of(keys("a"), keys("a", "off!", "off!"), keys("a", "a", "off!"))) {
       assertThat(check.verdict()).isEqualTo(SERVE);
@@ -130,7 +130,7 @@ class AgreementRulesTest {
   }
 
   @Test
-  void formerMembersAndUnrelatedClustersStopNobody() {
+  void formerMembersAndUnrelatedClustersDoNotStopANode() {
     assertThat(split(restored(1), 8, founder(2), 7)).isEqualTo(SERVE);
     assertThat(split(recovered(1), 8, founder(2), 7)).isEqualTo(SERVE);
     assertThat(split(founder(1), 8, restored(2), 7)).isEqualTo(SERVE);

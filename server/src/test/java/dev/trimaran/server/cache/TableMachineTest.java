@@ -28,7 +28,7 @@ class TableMachineTest {
   }
 
   @Test
-  void aSnapshotHasTheTableOfItsMoment() throws IOException {
+  void aSnapshotExcludesLaterChangesToTheTable() throws IOException {
     machine.apply(1, 1, join("n1"));
     machine.batchApplied(1);
     try (StateMachine.Snapshot snapshot = machine.snapshot()) {
@@ -43,7 +43,7 @@ class TableMachineTest {
   }
 
   @Test
-  void whatANewerReleaseHasWrittenStopsTheNode() {
+  void rejectsCommandsAndSnapshotsFromANewerRelease() {
     byte[] newer = {TableCodec.VERSION + 1};
     assertThatThrownBy(() -> machine.apply(1, 1, newer))
         .hasMessageContaining("run the newer release");

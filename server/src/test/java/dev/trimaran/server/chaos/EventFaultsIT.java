@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Leaders are killed, and followers wiped, while events are appended, followed and consumed by a
- * group: every acknowledged event is on every node once and in order, and every subscriber is told
- * of it. What a failed run leaves is kept.
+ * Kills leaders and wipes followers while clients append, subscribe and consume in a group. Every
+ * acknowledged event must be stored on every node once and in order, and reach every subscriber.
+ * The files of a failed test are kept.
  */
 @Tag("slow")
 @Tag("soak")
@@ -27,7 +27,7 @@ class EventFaultsIT {
   private static final Duration DURATION = Duration.ofSeconds(Soak.size(4, 60));
 
   @Test
-  void whatIsAcknowledgedIsKeptOnceInOrderAndTold() throws Exception {
+  void acknowledgedEventsAreStoredOnceInOrderAndDeliveredDespiteFaults() throws Exception {
     Program program = TestProgram.server();
     Path directory = Files.createDirectories(Path.of("target", "chaos"));
     EventReport report =

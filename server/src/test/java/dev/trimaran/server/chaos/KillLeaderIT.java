@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Nothing acknowledged is lost while leaders are killed, paused, and all nodes die at once. What a
- * failed run leaves is kept.
+ * No acknowledged write is lost when leaders are killed or paused, or all nodes crash at once. The
+ * files of a failed test are kept.
  */
 @Tag("slow")
 @Tag("soak")

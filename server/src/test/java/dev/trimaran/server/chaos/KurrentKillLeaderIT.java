@@ -55,10 +55,10 @@ class KurrentKillLeaderIT {
 
   private final Executor soon = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS);
 
-  /** What the client said of calls that it was to make again. */
+  /** The errors of the calls that were retried. */
   private final Queue<String> failures = new ConcurrentLinkedQueue<>();
 
-  /** Revisions that the follower was told, in order, and that the group has handled. */
+  /** The revisions that the catch-up subscription received, in order. */
   private final List<Long> told = new CopyOnWriteArrayList<>();
 
   private final Set<Long> handled = ConcurrentHashMap.newKeySet();
@@ -84,7 +84,7 @@ class KurrentKillLeaderIT {
     client.shutdown();
   }
 
-  /** Again until it is done. */
+  /** Retries a call until it succeeds. */
   private <T> CompletableFuture<T> stubborn(Supplier<CompletableFuture<T>> call) {
     return call.get()
         .handle((result, failure) -> {
@@ -103,14 +103,16 @@ class KurrentKillLeaderIT {
     stubborn(() -> client.appendToStream(STREAM, event)).get(60, TimeUnit.SECONDS);
   }
 
-  /** Subscribes again, once: an attempt that fails may tell both its caller and its listener. */
+  /**
+   * Resubscribes only once, although a failed attempt may notify both its caller and its listener.
+   */
   private void again(AtomicBoolean over, Runnable subscribe) {
     if (!client.isShutdown() && over.compareAndSet(false, true)) {
       soon.execute(subscribe);
     }
   }
 
-  /** Follows the stream; after a failure from the event that was told last. */
+  /** Subscribes to the stream, and resumes from the last received event after a failure. */
   private void follow() {
     var over = new AtomicBoolean();
     var listener =
@@ -140,7 +142,7 @@ class KurrentKillLeaderIT {
         });
   }
 
-  /** Consumes for the group: what was not acknowledged when the leader died may come again. */
+  /** Consumes for the group. Unacknowledged events may be redelivered after the leader crashes. */
   private void consume() {
     var over = new AtomicBoolean();
     var listener =
@@ -168,7 +170,7 @@ class KurrentKillLeaderIT {
   }
 
   @Test
-  void whatIsAppendedIsThereOnceAndToldWhenTheLeaderIsKilled() throws Exception {
+  void eventsAreStoredOnceAndDeliveredWhenTheLeaderIsKilled() throws Exception {
     append(0);
     KurrentDBPersistentSubscriptionsClient.from(client)
         .createToStream(

@@ -1,4 +1,4 @@
-/** Faults on processes of this server. */
+/** Tests that inject faults into server processes. */
 @NullMarked
 package dev.trimaran.server.chaos;
 

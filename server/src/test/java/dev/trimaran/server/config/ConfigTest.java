@@ -51,7 +51,7 @@ class ConfigTest {
   }
 
   @Test
-  void flagsBeatEnvironmentBeatsFileBeatsDefault() throws IOException {
+  void precedenceIsFlagsThenEnvironmentThenFileThenDefaults() throws IOException {
     Path file =
         Files.writeString(
             directory.resolve("t.toml"),
@@ -96,7 +96,7 @@ class ConfigTest {
   }
 
   @Test
-  void unknownNamesAreRefusedWithTheNearest() throws IOException {
+  void suggestsTheClosestNameForAnUnknownSetting() throws IOException {
     assertThatThrownBy(() -> read("--data-dri", "x"))
         .isInstanceOf(ConfigException.class)
         .hasMessageContaining("unknown flag --data-dri; did you mean --data-dir?");
@@ -129,9 +129,9 @@ class ConfigTest {
         .hasMessageContaining("cache.shards is set twice");
   }
 
-  /** A shell that has them for the command may start a server too. */
+  /** A server may be started from a shell that has the CLI's environment variables. */
   @Test
-  void variablesOfTheCommandAreKnown() throws IOException {
+  void documentedEnvironmentVariablesCauseNoWarning() throws IOException {
     String page =
         Files.readString(Path.of("../docs/reference/cli.md"))
             + Files.readString(Path.of("../docs/reference/cli-usage.md"))
@@ -150,7 +150,7 @@ class ConfigTest {
   }
 
   @Test
-  void wrongValuesSayWhatGaveThem() throws IOException {
+  void rejectsInvalidSettingsWithAnExplanation() throws IOException {
     assertThatThrownBy(() -> read("--max-txn-ops", "many"))
         .hasMessage("--max-txn-ops is 'many'; expected a number from 1 to 2147483647");
     assertThatThrownBy(() -> read("--listen-peer", "127.0.0.1"))
@@ -174,7 +174,7 @@ class ConfigTest {
   }
 
   @Test
-  void bindsBeyondLoopbackNeedAWord() {
+  void aNonLoopbackAddressRequiresInsecureBindExceptInEtcdMode() {
     assertThatThrownBy(() -> read("--listen-client", "0.0.0.0:2379"))
         .hasMessageContaining("which other machines can reach")
         .hasMessageContaining("--insecure-bind");
@@ -185,7 +185,7 @@ class ConfigTest {
   }
 
   @Test
-  void etcdsFlagsMeanTheSame() {
+  void mapsEtcdFlagsToServerSettings() {
     ServerConfig config =
         readEtcd(
             "--name",
@@ -215,7 +215,7 @@ class ConfigTest {
   }
 
   @Test
-  void etcdsUnservedFlagsAreRefusedByName() {
+  void rejectsUnsupportedEtcdFlagsWithAnExplanation() {
     assertThatThrownBy(() -> readEtcd("--discovery-srv", "x"))
         .hasMessage("--discovery-srv is not supported (given: 'x'); remove it");
     assertThatThrownBy(() -> readEtcd("--discovery-password", "x"))
@@ -236,7 +236,7 @@ class ConfigTest {
   }
 
   @Test
-  void theCacheHasASectionOfItsOwn() throws IOException {
+  void parsesAndValidatesCacheSettings() throws IOException {
     ServerConfig config =
         read(
             "--roles",
@@ -263,7 +263,7 @@ class ConfigTest {
   }
 
   @Test
-  void theCacheTakesAsManyDatabasesAsItsStore() throws IOException {
+  void limitsTheNumberOfCacheDatabases() throws IOException {
     int max = StoreConfig.MAX_DATABASES;
     assertThat(read("--cache-databases=" + max).cache().config().memory().databases())
         .isEqualTo(max);
@@ -272,7 +272,7 @@ class ConfigTest {
   }
 
   @Test
-  void aCacheWithALimitEvictsUnlessToldOtherwise() {
+  void aCacheWithAMemoryLimitEvictsByDefault() {
     assertThat(policy("--cache-max-memory=1gb")).isEqualTo("allkeys-s3fifo");
     assertThat(policy()).isEqualTo("noeviction");
     assertThat(policy("--cache-max-memory=1gb", "--cache-max-memory-policy=noeviction"))
@@ -286,7 +286,7 @@ class ConfigTest {
   }
 
   @Test
-  void aCacheThatOthersReachHasAPassword() throws IOException {
+  void aCacheOnANonLoopbackAddressRequiresAPassword() throws IOException {
     assertThatThrownBy(() -> read("--cache-listen", "0.0.0.0:6379"))
         .hasMessageContaining("no password is required");
     assertThatThrownBy(() -> read("--cache-password", "sesame"))
@@ -304,7 +304,7 @@ class ConfigTest {
   }
 
   @Test
-  void aMemberThatLostItsDataSaysSo() {
+  void parsesTheInitialClusterState() {
     assertThat(read().cluster().start()).isEqualTo(ServerConfig.Start.NEW);
     assertThat(read("--initial-cluster-state=rejoin").cluster().start())
         .isEqualTo(ServerConfig.Start.REJOIN);
@@ -313,7 +313,7 @@ class ConfigTest {
   }
 
   @Test
-  void theEventStoreHasASectionOfItsOwn() {
+  void parsesAndValidatesEventStoreSettings() {
     ServerConfig config =
         read(
             "--roles=kv,events",
@@ -337,7 +337,7 @@ class ConfigTest {
   }
 
   @Test
-  void anEventStoreThatOthersReachIsEncryptedAndAsksForPasswords() {
+  void anEventStoreOnANonLoopbackAddressRequiresTlsAndAuthentication() {
     assertThatThrownBy(() -> read("--events-listen=0.0.0.0:2113"))
         .hasMessageContaining("without TLS")
         .hasMessageContaining("--insecure-bind");

@@ -20,7 +20,7 @@ class DurationSettingsTest {
   }
 
   @Test
-  void aFractionOfItsUnitIsRejected() {
+  void rejectsADurationThatIsAFractionOfTheSettingsUnit() {
     assertThatThrownBy(() -> read("--roles=cache", "--cache-timeout-seconds=1500ms"))
         .hasMessageContaining("whole seconds");
   }

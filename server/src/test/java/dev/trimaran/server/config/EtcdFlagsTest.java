@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class EtcdFlagsTest {
 
-  /** All flags of etcd 3.4.23 with their defaults, but the one that names a file. */
+  /** All flags of etcd 3.4.23 with their defaults, except the flag for the configuration file. */
   private static final String ALL =
       """
       --name=default
@@ -99,7 +99,7 @@ class EtcdFlagsTest {
       --experimental-enable-lease-checkpoint-persist=false
       """;
 
-  /** What the help of etcd 3.5 and 3.6 has beyond that, with its defaults. */
+  /** The flags that etcd 3.5 and 3.6 added, with their defaults. */
   private static final String LATER =
       """
       --auto-compaction-retention=0
@@ -200,7 +200,7 @@ class EtcdFlagsTest {
   }
 
   @Test
-  void howMuchHistoryIsKeptIsWrittenAsEtcdWritesIt() {
+  void parsesAutoCompactionRetentionAsEtcdDoes() {
     assertThat(retention("periodic", "8"))
         .isEqualTo(new HistoryRetention.Period(Duration.ofHours(8)));
     assertThat(retention("periodic", "30m"))
@@ -219,7 +219,7 @@ class EtcdFlagsTest {
         .hasMessageContaining("--auto-compaction-mode is 'hourly'");
   }
 
-  /** As charts and compose files set them, some of them empty. */
+  /** Uses variables as Helm charts and Compose files set them, including empty values. */
   @Test
   void variablesAreReadAsEtcdReadsThem() {
     Map<String, String> variables =
@@ -241,7 +241,7 @@ class EtcdFlagsTest {
   }
 
   @Test
-  void whatSetsNothingIsToldInOneLine() {
+  void listsIgnoredOptionsInOneWarning() {
     assertThat(
             resolve("--experimental-initial-corrupt-check", "--name=n", "--max-wals", "3")
                 .warnings())
@@ -255,7 +255,7 @@ class EtcdFlagsTest {
   }
 
   @Test
-  void whatWouldBeMissedIsRefused() {
+  void rejectsFlagsThatEnableUnsupportedFeatures() {
     for (String flag :
         List.of(
             "--proxy=on",
@@ -268,7 +268,7 @@ class EtcdFlagsTest {
   }
 
   @Test
-  void theIntervalOfProgressNoticesIsWrittenAsEtcdWritesIt() {
+  void parsesTheProgressNotifyIntervalAsEtcdDoes() {
     assertThat(notices("5s")).isEqualTo(Duration.ofSeconds(5));
     assertThat(notices("1h2m3.5s")).isEqualTo(Duration.ofMillis(3_723_500));
     assertThat(notices("0")).isEqualTo(Duration.ofMinutes(10));

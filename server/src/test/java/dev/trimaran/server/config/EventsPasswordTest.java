@@ -31,7 +31,7 @@ final class EventsPasswordTest {
   }
 
   @Test
-  void aFileIsReadAsEditorsSaveIt() throws IOException {
+  void readsAPasswordFileRegardlessOfEncodingAndLineEndings() throws IOException {
     for (String content :
         List.of("pässword", "pässword\n", "pässword\r\n", "\ufeffpässword\r\n", "pässword\nmore")) {
       ServerConfig.Events events = read(Map.of(), file(content.getBytes(UTF_8)));
@@ -50,7 +50,7 @@ final class EventsPasswordTest {
   }
 
   @Test
-  void whatIsNoPasswordIsRefusedWithTheReason() throws IOException {
+  void rejectsInvalidPasswordSettingsWithTheReason() throws IOException {
     for (String content : List.of("", "\n", "\ufeff", "\r\n ")) {
       String file = file(content.getBytes(UTF_8));
       assertThatThrownBy(() -> read(Map.of(), file)).hasMessageContaining("no password");
@@ -71,9 +71,9 @@ final class EventsPasswordTest {
         .hasMessageContaining("set only one of them");
   }
 
-  /** Whatever else was allowed, as a cluster needs it for the port of its nodes. */
+  /** This applies even with {@code --insecure-bind}, which a cluster may need for its peer port. */
   @Test
-  void whereOtherMachinesLogInAnOwnPasswordIsNeeded() {
+  void remoteAuthenticationRequiresChangingTheDefaultPassword() {
     String on = "--events-authentication=on";
     String all = "--events-listen=0.0.0.0:0";
     assertThat(read(Map.of(), on).requiresPasswordChange()).isFalse();

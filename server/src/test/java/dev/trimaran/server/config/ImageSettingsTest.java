@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the image makes of the commands and variables of other images. Nothing is opened. */
+/** Translates the commands and variables of other container images. No file or port is opened. */
 class ImageSettingsTest {
 
   /**
@@ -78,7 +78,8 @@ class ImageSettingsTest {
           ''|EVENTSTORE_INSECURE=True|DATA_DIR|/var/lib/eventstore/trimaran
           --insecure|EVENTSTORE_AdvertiseNodePortToClientAs=21;HOSTNAME=h|EVENTS_ADVERTISE|h:21
           """)
-  void givesASetting(String command, String variables, Setting setting, String text) {
+  void mapsContainerOptionsToSettings(
+      String command, String variables, Setting setting, String text) {
     ResolvedSettings settings = image(command, variables).settings();
     assertThat(settings.text(setting)).isEqualTo(text);
     assertThat(ConfigReader.read(settings).roles()).hasSize(1);
@@ -110,7 +111,8 @@ class ImageSettingsTest {
           ''|KURRENTDB_NODE_PORT=2113|KURRENTDB_INSECURE=true
           --insecure --cluster-size 3 --gossip-seed a:2113|''|list all other nodes as seeds
           """)
-  void isRefused(String command, String variables, String message) {
+  void rejectsInvalidOptionsWithoutLeakingSecrets(
+      String command, String variables, String message) {
     assertThatThrownBy(() -> config(command, variables))
         .isInstanceOf(ConfigException.class)
         .hasMessageContaining(message)
@@ -157,7 +159,7 @@ class ImageSettingsTest {
   }
 
   @Test
-  void aCertificateTurnsLoginOnAndWhatSetsNothingIsNamed() {
+  void aCertificateEnablesAuthenticationAndIgnoredOptionsAreReported() {
     ImageSettings image =
         image(
             "--certificate-file c --certificate-private-key-file k",

@@ -48,7 +48,7 @@ class RingConfigTest {
   }
 
   @Test
-  void aCacheIsAloneUnlessItHasVirtualNodes() {
+  void aCacheWithoutAShardCountIsStandalone() {
     ServerConfig config = ConfigReader.read(resolve("--name n1 --roles cache " + THREE, SECRETS));
     assertThat(config.cache().ring()).isEmpty();
     assertThat(config.runsRaftGroup()).isFalse();
@@ -80,7 +80,7 @@ class RingConfigTest {
   @CsvSource(
       delimiter = '|',
       value = {"--log-level info", THREE})
-  void anyOtherNodeJoinsBySeedsAndIsOnlyACache(String more) {
+  void aNodeOutsideTheInitialClusterUsesSeedsAndRunsOnlyTheCache(String more) {
     String line = "--name n4 --cache-vnodes 256 --cache-seeds 127.0.0.1:17001,[::1]:17011 " + more;
     assertThat(read(line).roles()).containsExactly(ServerConfig.Role.CACHE);
     assertThat(read(line).runsRaftGroup()).isFalse();
@@ -88,7 +88,7 @@ class RingConfigTest {
   }
 
   @Test
-  void aFileSetsEverything() throws IOException {
+  void readsCacheClusterSettingsFromAFile() throws IOException {
     Path secret = Files.writeString(directory.resolve("secret"), "sesame\r\n");
     Path file =
         Files.writeString(
@@ -127,7 +127,7 @@ class RingConfigTest {
   }
 
   @Test
-  void whatListensOnEveryAddressAnnouncesOneThatIsKnown() {
+  void aWildcardListenerAdvertisesAHostFromAnotherSetting() {
     String everywhere = NODE + "--cache-listen :6379 --cache-cluster-listen :7001 ";
     assertThat(facts(everywhere + "--cache-cluster-advertise 192.0.2.1:7002"))
         .extracting(NodeFacts::plain, NodeFacts::cluster, NodeFacts::bus)
@@ -179,7 +179,7 @@ class RingConfigTest {
           --cache-bus-listen 192.0.2.1:1 --insecure-bind | there is no cluster secret
           --cache-cluster-listen 192.0.2.1:1 --cache-bus-listen [::1]:2 | no password is required
           """)
-  void whatCannotWorkIsRefusedWithItsRemedy(String flags, String message) {
+  void rejectsInvalidClusterSettingsWithAdvice(String flags, String message) {
     assertThatThrownBy(() -> read(NODE + flags))
         .isInstanceOf(ConfigException.class)
         .hasMessageContaining(message);

@@ -17,7 +17,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The files that a server is given, as editors, Windows and openssl save them. */
+/**
+ * Reads configuration and secret files in the encodings that editors, Windows and OpenSSL write.
+ */
 class SavedFilesTest {
 
   private static final String KEY =
@@ -25,7 +27,7 @@ class SavedFilesTest {
 
   @TempDir Path directory;
 
-  /** How a text becomes a file. */
+  /** The ways to encode text in a file. */
   enum Form {
     UNIX,
     WINDOWS,
@@ -56,7 +58,7 @@ class SavedFilesTest {
 
   @ParameterizedTest
   @EnumSource
-  void everyFormGivesTheSameSettings(Form form) throws IOException {
+  void everyFileEncodingGivesTheSameSettings(Form form) throws IOException {
     String toml =
         write("a.toml", form.save("[member]\nname = \"zoë\"\n[raft]\nsnapshot-count = 7"));
     assertThat(read("--config", toml).member().name()).isEqualTo("zoë");
@@ -98,7 +100,8 @@ class SavedFilesTest {
         "{} {} | a.json | line 1",
         "[member]~name = 'zoë' | latin.toml | line 2",
       })
-  void aMistakeIsNamedWithItsPlace(String text, String name, String place) throws IOException {
+  void reportsTheFileAndLocationOfAnError(String text, String name, String place)
+      throws IOException {
     var charset = name.startsWith("latin") ? ISO_8859_1 : UTF_8;
     String file = write(name, text.replace('~', '\n').getBytes(charset));
     assertThatThrownBy(() -> read("--config", file))

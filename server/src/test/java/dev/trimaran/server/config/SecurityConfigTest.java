@@ -141,7 +141,7 @@ class SecurityConfigTest {
   }
 
   @Test
-  void theSettingsOfTheCacheAndTheEventStoreWinAndTakeNothingFromTheGeneralOnes() {
+  void cacheAndEventStoreTlsSettingsFullyReplaceTheGeneralSettings() {
     SecurityConfig security =
         read("TLS --tls-ca=a --tls-crl=r --tls-mode=optional --cache-tls-cert=x --cache-tls-key=y"
                 + " --events-tls-cert=x --events-tls-key=y --events-listen=http://127.0.0.1:1")

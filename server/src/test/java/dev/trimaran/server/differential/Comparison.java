@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.awaitility.core.ConditionTimeoutException;
 
-/** Sends the same operations to two servers and compares what they say. */
+/** Sends the same operations to two servers and compares their responses. */
 final class Comparison implements AutoCloseable {
 
   private static final int TAIL = 40;
@@ -132,9 +132,9 @@ final class Comparison implements AutoCloseable {
   }
 
   /**
-   * Waits until both watch streams have told the same, and all that is due.
+   * Waits until both watch streams have delivered all expected responses and are equal.
    *
-   * @param revision that the newest watch must have told, 0 for none
+   * @param revision the revision that the newest watch must have delivered, or 0 for none
    */
   private void settle(long revision) {
     await(() ->
@@ -143,7 +143,7 @@ final class Comparison implements AutoCloseable {
     learnControls();
   }
 
-  /** Waits until both watch streams have told the same, and this many events. */
+  /** Waits until both watch streams are equal and have delivered {@code count} events. */
   void awaitEvents(int count) {
     await(() -> first.log().eventCount() >= count);
   }
@@ -186,7 +186,7 @@ final class Comparison implements AutoCloseable {
         names + due, seed, List.copyOf(tail), unlike(a, b).toString(), unlike(b, a).toString());
   }
 
-  /** What {@code of} tells and {@code than} does not, and where. */
+  /** Returns the responses in {@code of} that differ from {@code than}, with their locations. */
   private static Map<String, List<String>> unlike(WatchLog.Told of, WatchLog.Told than) {
     Map<String, List<String>> shown = new TreeMap<>();
     List<String> controls = from(of.controls(), than.controls());

@@ -28,7 +28,7 @@ final class Dice {
   private static final List<ByteString> MORE_KEYS =
       IntStream.range(0, 24).mapToObj(i -> key("e/" + i)).toList();
 
-  /** The end of a range that has none. */
+  /** The range end that means no upper bound. */
   static final ByteString OPEN = bytes(0);
 
   private static final List<ByteString> VALUES =
@@ -93,7 +93,7 @@ final class Dice {
     return choice < 80 ? OPEN : of(KEYS);
   }
 
-  /** The least key after all that start with {@code prefix}; {@code "\0"} when there is none. */
+  /** Returns the smallest key after all keys with the prefix, or {@code "\0"} if there is none. */
   static ByteString prefixEnd(ByteString prefix) {
     for (int i = prefix.size() - 1; i >= 0; i--) {
       if ((prefix.byteAt(i) & 0xff) < 0xff) {

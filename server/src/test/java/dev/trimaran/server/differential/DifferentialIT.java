@@ -37,7 +37,7 @@ class DifferentialIT {
     return Seeds.range(Soak.size(1, 8));
   }
 
-  /** The test itself is deterministic: no difference where there can be none. */
+  /** Checks that the comparison is deterministic: two etcd servers must not differ. */
   @Test
   @Tag("slow")
   void etcdDoesNotDifferFromItself() throws Exception {
@@ -52,7 +52,7 @@ class DifferentialIT {
 
   @Test
   @Tag("slow")
-  void threeNodesAnswerAsEtcdDoesWhicheverIsAsked() throws Exception {
+  void everyNodeOfAClusterRespondsAsEtcdDoes() throws Exception {
     compare(ours(), 3, Seeds.first(), OPERATIONS);
   }
 

@@ -116,7 +116,7 @@ class GatewayIT {
 
   @Test
   @Order(1)
-  void bodiesAreReadAlike() throws IOException {
+  void parsesRequestBodiesAsEtcdDoes() throws IOException {
     String script;
     try (var in = requireNonNull(GatewayIT.class.getResourceAsStream("gateway.txt"))) {
       script = new String(in.readAllBytes(), UTF_8);
@@ -132,7 +132,7 @@ class GatewayIT {
 
   @Test
   @Order(2)
-  void urlsAndHeadersAreReadAlike() throws IOException {
+  void parsesUrlsAndHeadersAsEtcdDoes() throws IOException {
     String body = "{\"key\":\"YQ==\"}";
     List<String> heads = new ArrayList<>();
     for (String url :
@@ -257,7 +257,7 @@ class GatewayIT {
    */
   @Test
   @Order(6)
-  void aStoppingServerEndsStreamsAndWaitingCallsAlike() throws Exception {
+  void shutdownClosesStreamsAndWaitingCallsAsInEtcd() throws Exception {
     assertThat(stopDuringCalls(ours)).isEqualTo(stopEtcdDuringCalls());
   }
 

@@ -54,7 +54,7 @@ final class Generator {
     } else if (choice < 73) {
       unary(Rpc.TXN, kv.txn());
     } else if (choice < 76) {
-      // A watcher that has not caught up when its past is compacted is a matter of chance.
+      // The result is nondeterministic if a compaction overtakes a watcher that is catching up.
       planned.add(new TestStep.Settle(false));
       unary(Rpc.COMPACT, kv.compact());
     } else if (choice < 88) {
@@ -98,7 +98,7 @@ final class Generator {
         };
     unary(Rpc.LEASE_GRANT, LeaseGrantRequest.newBuilder().setID(id).setTTL(ttl).build());
     if (ttl <= 2) {
-      // A lease that would expire in the course of the test goes at once.
+      // Revoke a lease immediately if it would expire during the test.
       long granted = id == 0 ? LeaseNames.FIRST + known.chosenLeases : id;
       unary(Rpc.LEASE_REVOKE, LeaseRevokeRequest.newBuilder().setID(granted).build());
     }
@@ -137,13 +137,13 @@ final class Generator {
     if (dice.percent(45)) {
       // No negative start: we reject it, as etcd does since 3.4.38.
       long start = Math.max(0, dice.revision(known));
-      // Of the compacted revision itself etcd 3.4 tells what was put, but not what was deleted.
+      // For the compacted revision itself, etcd 3.4 delivers puts but omits deletions.
       create.setStartRevision(start == known.compacted ? start + 1 : start);
     }
     boolean compacted =
         create.getStartRevision() != 0 && create.getStartRevision() < known.compacted;
     if (compacted) {
-      // Created first, then canceled: sure of both only when nothing else is wrong.
+      // Both replies, created and canceled, are certain only if the request is otherwise valid.
       create.setKey(ByteString.copyFromUtf8("a")).clearRangeEnd();
       replies = 2;
     } else if (dice.percent(30)) {
@@ -156,7 +156,9 @@ final class Generator {
     }
   }
 
-  /** Makes sure that a watcher of the past has caught up, by an event that it must tell. */
+  /**
+   * Ensures that a watch from a past revision has caught up, with an event that it must deliver.
+   */
   private void catchUp(WatchCreateRequest.Builder create) {
     ByteString key = create.getKey().isEmpty() ? ByteString.copyFrom(new byte[1]) : create.getKey();
     unary(Rpc.PUT, PutRequest.newBuilder().setKey(key).setValue(dice.value()).build());

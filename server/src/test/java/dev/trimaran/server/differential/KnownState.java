@@ -4,8 +4,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What the generator knows, from the replies of the first server alone: a seed gives the same
- * operations again as long as that server gives the same replies.
+ * The generator's view of the store, built only from the first server's replies. A seed reproduces
+ * its operations as long as that server returns the same replies.
  */
 final class KnownState {
   long revision = 1;
@@ -14,7 +14,7 @@ final class KnownState {
   final Set<Long> leases = new TreeSet<>();
   final Set<Long> watches = new TreeSet<>();
 
-  /** Whether a range of this revision is certainly not refused. */
+  /** Returns whether a range request at this revision is certain to be accepted. */
   boolean keeps(long ofRevision) {
     return ofRevision == 0 || (ofRevision >= Math.max(1, compacted) && ofRevision <= revision);
   }

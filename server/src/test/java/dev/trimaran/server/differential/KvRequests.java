@@ -21,15 +21,15 @@ final class KvRequests {
   private final boolean serializable;
 
   /**
-   * Whether puts of the transaction under way may keep the value or lease that is there. Then none
-   * of its deletes has an open end: such a delete of a key that a later put is to keep is not found
-   * to overlap, and etcd 3.4 dies of it.
+   * Whether puts in the current transaction may use {@code ignore_value} or {@code ignore_lease}.
+   * If so, all of its deletes have an upper bound: etcd 3.4 does not detect that an unbounded
+   * delete overlaps such a put, and crashes.
    */
   private boolean keeping;
 
   /**
-   * @param serializable whether serializable reads may be asked: with more than one node their
-   *     replies are a matter of chance
+   * @param serializable whether to generate serializable reads, whose results are nondeterministic
+   *     with more than one node
    */
   KvRequests(Dice dice, KnownState known, boolean serializable) {
     this.dice = dice;
@@ -47,7 +47,7 @@ final class KvRequests {
     }
     if (dice.percent(40)) {
       range.setSortOrderValue(dice.percent(3) ? 7 : dice.below(3));
-      // Not an unknown target: etcd 3.4 dies of it.
+      // An unknown sort target would crash etcd 3.4.
       range.setSortTargetValue(dice.below(5));
     }
     range.setSerializable(serializable && dice.percent(20));
@@ -154,7 +154,7 @@ final class KvRequests {
     if (choice < 35) {
       RangeRequest range = range();
       if (!serializable && !known.keeps(range.getRevision())) {
-        // Of many members of etcd only the one that is asked refuses; the others write.
+        // In etcd, only the member that receives the request rejects it; the others write.
         range = range.toBuilder().clearRevision().build();
       }
       return op.setRequestRange(range).build();
@@ -184,7 +184,7 @@ final class KvRequests {
     compare.setResultValue(dice.percent(1) ? 8 : dice.below(4));
     int target = dice.below(5);
     compare.setTargetValue(dice.percent(1) ? 9 : target);
-    // Now and then the value is of another target than the one named.
+    // Occasionally, the value does not match the comparison's target.
     switch (dice.percent(3) ? dice.below(5) : target) {
       case 0 -> compare.setVersion(dice.between(0, 4));
       case 1 -> compare.setCreateRevision(dice.between(0, known.revision));
@@ -193,7 +193,7 @@ final class KvRequests {
       default -> {
         compare.setLease(dice.percent(50) ? 0 : dice.of(known.leases, 0));
         if (compare.getLease() >= LeaseNames.FIRST) {
-          // Which of two ids that a server chose is the greater is a matter of chance.
+          // The order of two server-assigned lease IDs is nondeterministic.
           compare.setResult(dice.percent(50) ? CompareResult.EQUAL : CompareResult.NOT_EQUAL);
         }
       }

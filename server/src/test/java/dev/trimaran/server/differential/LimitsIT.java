@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What random operations do not reach: large messages, large watches, leases that expire. */
+/** Covers the cases that random operations miss: large messages, large watches and lease expiry. */
 @Tag("slow")
 class LimitsIT {
 
@@ -72,7 +72,7 @@ class LimitsIT {
   }
 
   @Test
-  void requestsAtAndAboveTheLimits() {
+  void enforcesRequestSizeLimitsAsEtcdDoes() {
     both(Rpc.PUT, put("limit", 3 * MIB / 2 - 100));
     both(Rpc.PUT, put("limit", 3 * MIB / 2));
     both(Rpc.PUT, put("limit", 3 * MIB / 2 + 100));
@@ -81,7 +81,7 @@ class LimitsIT {
   }
 
   @Test
-  void transactionsAtAndAboveTheLimit() {
+  void limitsOperationsPerTransactionAsEtcdDoes() {
     for (int ops : new int[] {128, 129}) {
       TxnRequest.Builder txn = TxnRequest.newBuilder();
       for (int i = 0; i < ops; i++) {

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a node says that has lost the two others, and after how long; first of all, etcd itself. */
+/** Checks the errors and timeouts of a node that has lost its quorum, in both etcd and Trimaran. */
 @Tag("slow")
 class LostQuorumIT {
 
@@ -50,7 +50,7 @@ class LostQuorumIT {
   /** Five seconds, and two default election timeouts. */
   private static final Duration REQUEST_TIME = Duration.ofSeconds(7);
 
-  /** A reply, and what it took. */
+  /** A reply and its latency. */
   private record Timed(Reply reply, Duration time) {}
 
   @BeforeAll
@@ -59,7 +59,7 @@ class LostQuorumIT {
   }
 
   @Test
-  void allThatNeedsAQuorumTimesOut() throws Exception {
+  void requestsThatNeedAQuorumTimeOut() throws Exception {
     try (var ours = TestProgram.startHealthy(TestProgram.trimaran(), 3, directory);
         var etcd = TestProgram.startHealthy(Program.etcd(), 3, directory)) {
       Concurrently.forEach(List.of(etcd, ours), LostQuorumIT::loseQuorum);
@@ -85,7 +85,7 @@ class LostQuorumIT {
       var put = timed(target, Rpc.PUT, PUT);
       assertReply(server, Rpc.RANGE, range.join(), TIMED_OUT);
       assertReply(server, Rpc.LEASE_TIME_TO_LIVE, timeToLive.join(), NO_LEADER);
-      // The one difference: etcd's text is that of its language.
+      // The only difference: etcd's error message comes from Go.
       assertReply(
           server,
           Rpc.PUT,

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongUnaryOperator;
 
-/** Brings replies into the form in which they are compared. See the package's list. */
+/** Normalizes replies for comparison. The package documentation lists the ignored differences. */
 final class Normalizer {
 
   private Normalizer() {}
@@ -45,7 +45,7 @@ final class Normalizer {
             && field.getContainingType().getName().startsWith("Lease"));
   }
 
-  /** Clears what names the cluster, the member and the term. */
+  /** Clears the cluster ID, the member ID and the term. */
   static Message headers(Message message) {
     if (message instanceof ResponseHeader header) {
       return header.toBuilder().clearClusterId().clearMemberId().clearRaftTerm().build();
@@ -67,7 +67,7 @@ final class Normalizer {
     return changed.build();
   }
 
-  /** Orders what etcd leaves to chance. */
+  /** Sorts the lists whose order is nondeterministic in etcd. */
   static Message orders(Message message, boolean manyNodes) {
     if (message instanceof LeaseTimeToLiveResponse ttl) {
       List<ByteString> keys =
@@ -86,7 +86,7 @@ final class Normalizer {
     return message;
   }
 
-  /** The text of gRPC's own refusals is the library's. */
+  /** Normalizes an error. The text of gRPC's own errors depends on the library. */
   static Reply failure(Status status) {
     String text = status.getDescription() == null ? "" : status.getDescription();
     boolean tooLarge =
@@ -94,7 +94,7 @@ final class Normalizer {
     return new Reply.Failed(status.getCode(), tooLarge ? "message above gRPC's limit" : text);
   }
 
-  /** Whether two normal replies say the same. */
+  /** Returns whether two normalized replies are equivalent. */
   static boolean same(Reply first, Reply second) {
     if (first instanceof Reply.Ok(LeaseTimeToLiveResponse a)
         && second instanceof Reply.Ok(LeaseTimeToLiveResponse b)

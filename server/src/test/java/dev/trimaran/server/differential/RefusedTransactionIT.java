@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A transaction that one node refuses for the revision of a range is refused by all. */
+/** If one node rejects a transaction because of a range's revision, all nodes reject it. */
 @Tag("slow")
 class RefusedTransactionIT {
 
@@ -40,7 +40,7 @@ class RefusedTransactionIT {
   }
 
   @Test
-  void itWritesNowhere() throws Exception {
+  void aRejectedTransactionWritesOnNoNode() throws Exception {
     try (var cluster = TestProgram.startHealthy(TestProgram.trimaran(), 3, directory);
         var target = new Target(cluster.endpoints(), new Object())) {
       for (int i = 0; i < 5; i++) {
@@ -58,7 +58,7 @@ class RefusedTransactionIT {
               .isEqualTo(new Reply.Failed(Code.OUT_OF_RANGE, text));
         }
       }
-      // A linearizable read everywhere: each node has then applied all the above.
+      // After a linearizable read, each node has applied all of the requests above.
       for (int node = 0; node < 3; node++) {
         assertThat(
                 target.call(Rpc.RANGE, RangeRequest.newBuilder().setKey(KEY).build(), node).join())

@@ -4,7 +4,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import io.grpc.Status;
 
-/** What a server answered, in the form in which it is compared. */
+/** A server's response, normalized for comparison. */
 sealed interface Reply {
 
   /** A message. */

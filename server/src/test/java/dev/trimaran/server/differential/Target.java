@@ -87,8 +87,8 @@ final class Target implements AutoCloseable {
   }
 
   /**
-   * What etcd answers, at least in the header, from the state of the node that is asked, is asked
-   * when that node has caught up: among many nodes it would be a matter of chance.
+   * Waits for the node to catch up if etcd builds the call's response or header from local state.
+   * The response would otherwise be nondeterministic in a cluster.
    */
   private CompletableFuture<?> ready(Rpc rpc, ManagedChannel channel) {
     boolean local =
@@ -99,7 +99,7 @@ final class Target implements AutoCloseable {
     return local ? caughtUp(channel) : CompletableFuture.completedFuture(0);
   }
 
-  /** A linearizable read at a node, after which it knows all that was acknowledged before. */
+  /** Sends a linearizable read, after which the node has applied all acknowledged writes. */
   private static CompletableFuture<Message> caughtUp(ManagedChannel channel) {
     Message read = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("?")).build();
     var call = channel.newCall(Rpc.RANGE.method(), CallOptions.DEFAULT);
@@ -186,7 +186,7 @@ final class Target implements AutoCloseable {
     watches.onNext(request);
   }
 
-  /** Leaves the watch stream for a new one with an empty log. */
+  /** Replaces the watch stream with a new stream that has an empty log. */
   void newWatchStream() {
     StreamObserver<WatchRequest> old = watches;
     log = new WatchLog(lock, this::normal);

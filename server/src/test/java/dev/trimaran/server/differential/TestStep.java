@@ -4,7 +4,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import dev.trimaran.raft.client.etcd.WatchRequest;
 
-/** One thing that is asked of both servers. */
+/** An operation that is sent to both servers. */
 sealed interface TestStep {
 
   /** A unary call. */
@@ -34,9 +34,9 @@ sealed interface TestStep {
   record NewWatchStream() implements TestStep {}
 
   /**
-   * Waits until both watch streams have told the same.
+   * Waits until both watch streams have delivered the same responses.
    *
-   * @param caughtUp and until the watch that was created last has told the latest revision
+   * @param caughtUp whether the newest watch must also have delivered the latest revision
    */
   record Settle(boolean caughtUp) implements TestStep {}
 

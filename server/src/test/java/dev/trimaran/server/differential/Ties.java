@@ -16,14 +16,13 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Brings the keys of a sorted range that are equal by what was sorted into the order of the keys:
- * among them etcd's order is an accident of its language's sort, once there are more than {@value
- * #STABLE}. Where a limit cuts through equals, which of them are told is as much of an accident, so
- * only how many, and what they are equal by, is kept of those.
+ * Orders the ties in a sorted range by key, because Go's sort, which etcd uses, is unstable for
+ * more than {@value #STABLE} keys. If a limit truncates a group of ties, etcd returns an arbitrary
+ * subset, so only the size and the sort value of that group are kept.
  */
 final class Ties {
 
-  /** Up to so many keys that sort is an insertion sort, hence stable. */
+  /** Up to this many keys, Go uses an insertion sort, which is stable. */
   static final int STABLE = 12;
 
   private static final Comparator<KeyValue> BY_KEY =
@@ -31,7 +30,7 @@ final class Ties {
 
   private Ties() {}
 
-  /** The reply to {@code request} without what is left to chance. */
+  /** Returns the reply to {@code request} without its nondeterministic parts. */
   static Message settled(Message request, Message reply) {
     if (request instanceof RangeRequest asked && reply instanceof RangeResponse told) {
       return range(asked, told);
@@ -81,7 +80,9 @@ final class Ties {
     return settled.build();
   }
 
-  /** A key and value that has only what the range was sorted by; none when that is not told. */
+  /**
+   * Returns a pair with only the sort field, or with no field if the reply omits the sort field.
+   */
   private static KeyValue sortedBy(RangeRequest asked, KeyValue kv) {
     KeyValue.Builder only = KeyValue.newBuilder();
     return switch (asked.getSortTarget()) {

@@ -13,7 +13,7 @@ import dev.trimaran.raft.client.etcd.TxnResponse;
 import dev.trimaran.raft.client.mvcc.KeyValue;
 import org.junit.jupiter.api.Test;
 
-/** What of a sorted range counts, and what does not. Keys are written as {@code key=value}. */
+/** Checks which differences between sorted ranges are ignored. Pairs are {@code key=value}. */
 class TiesTest {
 
   private static final RangeRequest BY_VALUE =
@@ -55,7 +55,7 @@ class TiesTest {
   }
 
   @Test
-  void theOrderOfEqualsDoesNotCount() {
+  void ignoresTheOrderOfTiedKeys() {
     var one = told(13, false, "a=1", "b=1", "c=2");
     assertThat(same(BY_VALUE, one, told(13, false, "b=1", "a=1", "c=2"))).isTrue();
     assertThat(same(BY_VALUE, one, told(13, false, "a=1", "c=2", "b=1"))).isFalse();
@@ -64,7 +64,7 @@ class TiesTest {
   }
 
   @Test
-  void itCountsAmongFewKeysAndWhenNothingWasSorted() {
+  void comparesKeyOrderInSmallOrUnsortedRanges() {
     var one = told(12, false, "a=1", "b=1");
     assertThat(same(BY_VALUE, one, told(12, false, "b=1", "a=1"))).isFalse();
     var many = told(13, false, "a=1", "b=1");
@@ -73,7 +73,7 @@ class TiesTest {
   }
 
   @Test
-  void ofEqualsThatALimitCutsOnlyTheNumberCounts() {
+  void ignoresWhichTiedKeysALimitOmits() {
     var one = told(13, true, "a=1", "b=2", "c=2");
     assertThat(same(BY_VALUE, one, told(13, true, "a=1", "d=2", "c=2"))).isTrue();
     assertThat(same(BY_VALUE, one, told(13, true, "e=1", "b=2", "c=2"))).isFalse();

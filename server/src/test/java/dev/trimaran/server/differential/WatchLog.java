@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
- * What one watch stream has told: control replies in order, and for each watch its events in order,
- * however they were grouped.
+ * Records the responses of a watch stream: the control replies in order, and each watch's events in
+ * order, regardless of how they were batched.
  */
 final class WatchLog implements StreamObserver<WatchResponse> {
 
@@ -68,8 +68,8 @@ final class WatchLog implements StreamObserver<WatchResponse> {
   }
 
   /**
-   * Whether the watch that was created last, unless it is canceled, has told an event of this
-   * revision; the lock is held by the caller.
+   * Returns whether the newest watch, unless it is canceled, has delivered an event of this
+   * revision. The caller holds the lock.
    */
   boolean newestHasReached(long revision) {
     return newest < 0 || reached.getOrDefault(newest, 0L) >= revision;
@@ -113,12 +113,12 @@ final class WatchLog implements StreamObserver<WatchResponse> {
     return new Told(List.copyOf(controls), copy);
   }
 
-  /** How many events were told; the lock is held by the caller. */
+  /** Returns the number of events received. The caller holds the lock. */
   int eventCount() {
     return events.values().stream().mapToInt(List::size).sum();
   }
 
-  /** How many control replies were told; the lock is held by the caller. */
+  /** Returns the number of control replies received. The caller holds the lock. */
   int controlCount() {
     return controls.size();
   }

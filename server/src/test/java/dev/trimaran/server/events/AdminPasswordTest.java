@@ -55,7 +55,7 @@ final class AdminPasswordTest {
   }
 
   @Test
-  void adminGetsThePasswordOfTheFirstStart() throws Exception {
+  void theAdminPasswordIsSetOnlyAtTheFirstStart() throws Exception {
     String on = "--events-authentication=on";
     InProcessCluster first = new InProcessCluster(directory, 3, "--roles=events", on, file("own"));
     try (first) {

@@ -40,7 +40,7 @@ class BankOnServersTest {
         .keeping(Snapshots.of(Account.class, SnapshotPolicy.everyEvents(10)));
   }
 
-  /** With an id, a command can be given until somebody says what became of it. */
+  /** A command with an ID is idempotent, so it can be retried until its outcome is known. */
   private static void transfer(EventStore store, String id, String to) {
     UUID command = UUID.nameUUIDFromBytes(id.getBytes(UTF_8));
     for (int attempt = 1; ; attempt++) {
@@ -54,7 +54,7 @@ class BankOnServersTest {
   }
 
   @Test
-  void moneyIsNeitherLostNorMadeWhileNodesStop() throws Exception {
+  void transfersPreserveTheTotalBalanceWhileNodesRestart() throws Exception {
     try (InProcessCluster servers =
             new InProcessCluster(directory, 3, "--roles=events").startAll();
         EventStore store = store(servers);

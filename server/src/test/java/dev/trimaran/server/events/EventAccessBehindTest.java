@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that does not know yet what was committed before it started. */
+/** A node that has not yet caught up with the entries committed before it started. */
 @Tag("slow")
 class EventAccessBehindTest {
 
@@ -41,9 +41,9 @@ class EventAccessBehindTest {
 
   @TempDir Path directory;
 
-  /** The others may know another password: the one of a new store opens nothing here. */
+  /** The cluster may have changed the default password, so this node must not accept it. */
   @Test
-  void letsNobodyInBeforeItHasCaughtUp() throws Exception {
+  void aNodeAuthenticatesNoUserUntilItHasCaughtUp() throws Exception {
     ServerConfig config =
         new InProcessCluster(directory, 3, "--roles=events", "--events-authentication=on")
             .config(1);

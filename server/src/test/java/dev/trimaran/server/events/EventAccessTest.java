@@ -58,7 +58,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Passwords and rights, over the wire. */
+/** Tests authentication and authorization over gRPC. */
 @Tag("slow")
 class EventAccessTest {
 
@@ -215,9 +215,9 @@ class EventAccessTest {
     return data;
   }
 
-  /** A call that carries many appends is not ended by one that may not be written. */
+  /** One unauthorized append does not close a batch call. */
   @Test
-  void ofABatchOnlyTheAppendThatIsForbiddenIsRefused() throws Exception {
+  void aBatchRejectsOnlyTheUnauthorizedAppend() throws Exception {
     create("joe");
     BlockingClientCall<BatchAppendReq, BatchAppendResp> call =
         as("joe:secret", StreamsGrpc.newBlockingV2Stub(channel)).batchAppend();
@@ -243,7 +243,7 @@ class EventAccessTest {
   }
 
   @Test
-  void whoHasNoPasswordGetsNothingButTheWay() {
+  void anonymousClientsCanDiscoverTheClusterButCannotReadOrAppend() {
     Empty empty = Empty.getDefaultInstance();
     assertThat(ServerFeaturesGrpc.newBlockingStub(channel).getSupportedMethods(empty)).isNotNull();
     assertThat(GossipGrpc.newBlockingStub(channel).read(empty).getMembersCount()).isEqualTo(1);
@@ -257,7 +257,7 @@ class EventAccessTest {
   }
 
   @Test
-  void usersComeAndGoAndChangeTheirPasswords() {
+  void createsDisablesAndDeletesUsersAndChangesPasswords() {
     create("ann", "readers");
     assertThat(kind(refusal(() -> create("ann")))).isEqualTo("user-conflict");
     append("ann:secret", "s", "t", "1");
@@ -321,7 +321,7 @@ class EventAccessTest {
   }
 
   @Test
-  void theUsersOfTheFirstStartAreLikeOthers() {
+  void theDefaultUsersCanBeChangedAndDeleted() {
     changePassword(ADMIN, "admin", "changeit", "changed");
     assertThat(code(() -> read(ADMIN, "s"))).isEqualTo(Status.Code.UNAUTHENTICATED);
     var ops =
@@ -333,7 +333,7 @@ class EventAccessTest {
   }
 
   @Test
-  void rightsAreInTheMetadataOfStreams() {
+  void enforcesTheAclInStreamMetadata() {
     create("ann", "readers");
     create("bob");
     append(ADMIN, "hidden", "t", "1");
@@ -353,7 +353,7 @@ class EventAccessTest {
   }
 
   @Test
-  void whatIsTheSystemsIsTheAdministrators() {
+  void systemStreamsRequireAnAdminUnlessTheDefaultAclGrantsAccess() {
     create("bob");
     append(ADMIN, "s", "t", "1");
     assertThat(kind(refusal(() -> read("bob:secret", "")))).isEqualTo("access-denied");
@@ -371,7 +371,7 @@ class EventAccessTest {
   }
 
   @Test
-  void aLinkIsNoWayAroundRights() {
+  void resolvingALinkDoesNotBypassPermissions() {
     create("bob");
     append(ADMIN, "s", "t", "1");
     append("bob:secret", "links", "$>", "0@$user-bob");
@@ -381,7 +381,7 @@ class EventAccessTest {
   }
 
   @Test
-  void operatorsLookAfterNodes() {
+  void maintenanceCallsRequireAnOperator() {
     create("bob");
     var scavenge = StartScavengeReq.getDefaultInstance();
     var stub = OperationsGrpc.newBlockingStub(channel);

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What operators see of a group that falls behind. */
+/** Checks the metrics of a persistent subscription that falls behind. */
 @Tag("slow")
 class EventGroupMetricsTest {
 
@@ -46,7 +46,7 @@ class EventGroupMetricsTest {
 
   @TempDir private Path directory = Path.of("");
 
-  /** Asks until the page has it. */
+  /** Polls the path until the response contains the expected text. */
   private static void until(EventServer server, String path, String pattern) throws Exception {
     var request = HttpRequest.newBuilder(URI.create("http://" + server.address() + path)).build();
 

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Readers get message by message what the server sends many at a time. */
+/** The server sends messages in batches, and readers receive them individually. */
 @Tag("slow")
 @Tag("seeded")
 @Tag("soak")
@@ -50,10 +50,10 @@ class EventReadsTest {
     return Seeds.range(Soak.size(3, 10));
   }
 
-  /** Again and again: once the code is warm, answers come on the thread that reads requests. */
+  /** Reads repeatedly, because a warmed-up server responds on the thread that reads requests. */
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void eventsOfAllSizesArriveAsTheyWereWritten(long seed) throws Exception {
+  void eventsOfAllSizesAreReadBackUnchanged(long seed) throws Exception {
     ServerConfig config = single(directory, "--roles=events");
     List<ByteString> written = payloads(seed);
     try (RunningRoles running = startReady(config)) {
@@ -79,7 +79,7 @@ class EventReadsTest {
     }
   }
 
-  /** Reads on from where {@code read} ends, half of the times from the leader only. */
+  /** Continues after the events in {@code read}. Half of the reads require the leader. */
   private static void read(ManagedChannel channel, long count, List<ByteString> read) {
     Metadata headers = new Metadata();
     headers.put(
@@ -96,7 +96,7 @@ class EventReadsTest {
         });
   }
 
-  /** Most of them small, some larger than a pack, one larger than a buffer of the transport. */
+  /** Most payloads are small, some exceed a batch, and one exceeds a transport buffer. */
   private static List<ByteString> payloads(long seed) {
     var random = new SplittableRandom(seed);
     List<ByteString> payloads = new ArrayList<>();

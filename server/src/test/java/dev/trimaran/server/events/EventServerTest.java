@@ -84,7 +84,7 @@ class EventServerTest {
   }
 
   @Test
-  void operatorsGivePrioritiesAndRestartGroups() throws Exception {
+  void acceptsSetNodePriorityAndRestartPersistentSubscriptions() throws Exception {
     ServerConfig config = config();
     serve(
         config,
@@ -98,12 +98,12 @@ class EventServerTest {
         });
   }
 
-  /** What is done with a node and a channel to it. */
+  /** An action that uses a node and a channel to it. */
   private interface Work {
     void with(EventServer server, ManagedChannel channel) throws Exception;
   }
 
-  /** Does something with the services of a node that runs for so long. */
+  /** Starts a node, runs the action, and stops the node. */
   private static void serve(ServerConfig config, Work work) throws Exception {
     try (RunningRoles running = startReady(config)) {
       EventServer server = requireNonNull(running.events());
@@ -149,7 +149,7 @@ class EventServerTest {
 
   @Test
   @Tag("slow")
-  void usersAreInABackupWithTheirPasswords() throws Exception {
+  void aBackupRestoresUsersAndTheirPasswords() throws Exception {
     Path backup = directory.resolve("backup");
     ServerConfig config = config("--events-authentication=on");
     serve(
@@ -184,7 +184,7 @@ class EventServerTest {
 
   @Test
   @Tag("slow")
-  void withoutALeaderItLivesButIsNotReady() throws Exception {
+  void aNodeWithoutALeaderIsLiveButNotReady() throws Exception {
     ServerConfig config = new InProcessCluster(directory, 3, "--roles=events").config(1);
     try (RunningRoles alone = launch(config)) {
       EventServer server = requireNonNull(alone.events());
@@ -197,7 +197,7 @@ class EventServerTest {
   }
 
   @Test
-  void refusesFilesThatAreNoCertificate() throws Exception {
+  void rejectsAnInvalidCertificateFile() throws Exception {
     Path file = Files.writeString(directory.resolve("no.pem"), "no");
     ServerConfig config = config("--events-tls-cert=" + file, "--events-tls-key=" + file);
     assertThatThrownBy(() -> RaftHost.open(config, ServerTls.load(config), Instruments.NONE))

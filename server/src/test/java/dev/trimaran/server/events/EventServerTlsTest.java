@@ -36,14 +36,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** gRPC and HTTP, 1.1 and 2, on one port, encrypted. */
+/** One TLS port serves gRPC, HTTP/1.1 and HTTP/2. */
 @Tag("slow")
 class EventServerTlsTest {
 
   @TempDir Path directory;
 
   @Test
-  void oneEncryptedPortSpeaksAll() throws Exception {
+  void oneTlsPortServesHttp1Http2AndGrpc() throws Exception {
     Credential.Paths files =
         Credential.selfSigned(CertificateRequest.server("server", "127.0.0.1", "localhost"))
             .write(directory, "server");

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Row 23 of the failure catalogue, over the wire and with the limits of a server as it comes. */
+/** Tests very large events and appends over gRPC, with the server's default limits. */
 class EventSizesTest {
 
   private static final Empty EMPTY = Empty.getDefaultInstance();
@@ -55,7 +55,7 @@ class EventSizesTest {
     channel =
         NettyChannelBuilder.forAddress("127.0.0.1", requireNonNull(node.events()).address().port())
             .usePlaintext()
-            .maxInboundMessageSize(17 * MIB) // that of KurrentDB's Java client
+            .maxInboundMessageSize(17 * MIB) // as in KurrentDB's Java client
             .build();
   }
 
@@ -133,7 +133,7 @@ class EventSizesTest {
 
   @Test
   @Tag("slow")
-  void anEventOf16MebibytesIsKeptOneOf17IsRefusedByName() {
+  void acceptsA16MebibyteEventAndRejectsA17MebibyteEvent() {
     assertThat(append(16 * MIB).getSuccess().getCurrentRevision()).isZero();
     assertThat(read("large").next().getEvent().getEvent().getData().size()).isEqualTo(16 * MIB);
     StatusRuntimeException refused = refusal(17 * MIB);
@@ -168,7 +168,7 @@ class EventSizesTest {
 
   @Test
   @Tag("slow")
-  void aHundredThousandTinyEventsAreOneAppend() {
+  void acceptsAHundredThousandTinyEventsInOneAppend() {
     int many = 100_000;
 
     // On a busy machine the server may time out. Sending the same IDs again is idempotent.

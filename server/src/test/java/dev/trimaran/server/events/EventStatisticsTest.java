@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who is told what over HTTP, where users have passwords. */
+/** Checks which HTTP paths require a password when authentication is enabled. */
 @Tag("slow")
 class EventStatisticsTest {
 
@@ -39,7 +39,7 @@ class EventStatisticsTest {
   }
 
   @Test
-  void figuresAreForUsersAndProbesForEverybody() throws Exception {
+  void metricsRequireAuthenticationButProbesDoNot() throws Exception {
     ServerConfig config = single(directory, "--roles=events", "--events-authentication=on");
     try (RunningRoles running = startReady(config)) {
       EventServer server = requireNonNull(running.events());

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** People whose data can be forgotten: on the wire, on the disks, and in backups. */
+/** Tests erasing personal data (crypto-shredding) in responses, on disk and in backups. */
 class EventSubjectsTest {
 
   private static final String ANNA = "{\"$subject\":\"anna\",\"n\":1}";
@@ -60,7 +60,7 @@ class EventSubjectsTest {
         directory.resolve(name), 3, "--roles=events", "--events-master-key-file=" + masterKeys);
   }
 
-  /** Files below a directory that hold some bytes. */
+  /** Returns the files under a directory that contain the given bytes. */
   private static List<Path> holding(Path root, ByteString wanted) throws IOException {
     String text = wanted.toString(ISO_8859_1);
     List<Path> found = new ArrayList<>();
@@ -84,7 +84,7 @@ class EventSubjectsTest {
           public FileVisitResult visitFileFailed(Path file, IOException failure)
               throws IOException {
             if (failure instanceof NoSuchFileException) {
-              return FileVisitResult.CONTINUE; // It was dropped meanwhile.
+              return FileVisitResult.CONTINUE; // The file was deleted concurrently.
             }
             throw failure;
           }
@@ -111,7 +111,7 @@ class EventSubjectsTest {
 
   @Test
   @Tag("slow")
-  void theFirstMasterKeyWorksAlsoWhereTheFlagToRejoinWasLeft() throws Exception {
+  void aFirstMasterKeyCanBeAddedWhileTheRejoinFlagIsStillSet() throws Exception {
     InProcessCluster before = new InProcessCluster(directory.resolve("flag"), 3, "--roles=events");
     try (before) {
       before.startAll();
@@ -125,7 +125,7 @@ class EventSubjectsTest {
 
   @Test
   @Tag("slow")
-  void whoIsForgottenIsForgottenEverywhere() throws Exception {
+  void anErasedSubjectIsUnreadableOnEveryNodeAndAfterARestore() throws Exception {
     Path backup = directory.resolve("backup");
     List<SubjectKey> keys = new ArrayList<>();
     try (InProcessCluster store = trio("old").startAll()) {
@@ -162,12 +162,13 @@ class EventSubjectsTest {
           .isTrue();
       assertThat(data(EventCalls.all(store, 2))).containsExactly(ByteString.EMPTY, OTHER, OTHER);
     }
-    aBackupFromBeforeBringsNothingBack(backup, keys);
+    assertRestoreKeepsTheErasure(backup, keys);
   }
 
-  /** Nor do its nodes know living subjects until they are given the keys. */
-  private void aBackupFromBeforeBringsNothingBack(Path backup, List<SubjectKey> keys)
-      throws Exception {
+  /**
+   * A restored cluster cannot decrypt even the remaining subjects until their keys are imported.
+   */
+  private void assertRestoreKeepsTheErasure(Path backup, List<SubjectKey> keys) throws Exception {
     InProcessCluster restored = trio("new");
     for (ServerConfig config : restored.configs()) {
       assertThat(EventRestore.run(config, backup)).isEqualTo(2);
@@ -219,7 +220,7 @@ class EventSubjectsTest {
 
   @Test
   @Tag("slow")
-  void withoutAMasterKeyAnEventOfASubjectIsRefusedAndNotWrittenInClear() throws Exception {
+  void rejectsPersonalDataWithoutAMasterKey() throws Exception {
     try (InProcessCluster store =
         new InProcessCluster(directory.resolve("clear"), 3, "--roles=events").startAll()) {
       assertThatThrownBy(() -> EventCalls.append(store, 1, 1, ANNA, SECRET))

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What every event log promises, of three servers. */
+/** Runs the event log's contract tests against three servers. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 class RemoteContractTest extends EventLogContract implements HandlerContract, ErasureContract {

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The toolkit's client of a cluster: what is particular to a network, to nodes and to rights. */
+/** Tests the toolkit's remote client with network failures, node restarts and permissions. */
 class RemoteEventLogTest {
 
   @TempDir Path directory;
@@ -54,7 +54,7 @@ class RemoteEventLogTest {
 
   @Test
   @Tag("slow")
-  void goesOnWithTheOtherNodesWhenOneStops() throws Exception {
+  void appendsAndReadsItsOwnWritesAcrossARollingRestart() throws Exception {
     try (InProcessCluster servers =
             new InProcessCluster(directory, 3, "--roles=events").startAll();
         var log = RemoteEventLog.connect(servers.addresses(Port.EVENTS))) {
@@ -65,7 +65,7 @@ class RemoteEventLogTest {
               number == 0 ? ExpectedRevision.NO_STREAM : ExpectedRevision.exactly(number - 1);
           assertThat(log.append(Append.to("s-1", expected, List.of(event("Happened")))))
               .isInstanceOf(AppendResult.Written.class);
-          // Not up to date by itself: it must see what this client has written.
+          // Even without upToDate(), a read must see this client's own writes.
           assertThat(log.read(Read.stream("s-1")).last()).isEqualTo(number);
         }
         servers.stop(node + 1);
@@ -96,7 +96,7 @@ class RemoteEventLogTest {
 
   @Test
   @Tag("slow")
-  void showsEachUserWhatTheUserMayRead() throws Exception {
+  void returnsOnlyTheEventsThatTheUserMayRead() throws Exception {
     try (InProcessCluster servers =
         new InProcessCluster(directory, 1, "--roles=events")
             .startAll("--events-authentication=on")) {
@@ -131,7 +131,7 @@ class RemoteEventLogTest {
         assertDenied(() -> nobody.report(new ProjectionReport("open", running, 1, 0)));
         assertDenied(() -> nobody.read(tagged));
         assertDenied(() -> wrong.read(tagged));
-        // What one may not read may be in the way all the same.
+        // An event that the user may not read can still violate an append condition.
         var condition = new AppendCondition(tagged("a:1"), -1);
         var write = new StreamAppend("open-1", ExpectedRevision.ANY, List.of(event("Happened")));
         assertThat(ops.append(new Append(List.of(write), condition)))

@@ -48,7 +48,7 @@ class FailedIndexIT {
   }
 
   @Test
-  void theProcessEndsWithAnErrorAndSaysWhich() throws Exception {
+  void theServerExitsAndLogsTheIndexFileThatItCannotWrite() throws Exception {
     String inTheWay = "events/index/00000000000000000000.idx";
     var spec =
         new ClusterSpec(TestProgram.server(), Set.of(Role.EVENTS), 1, 1, false, Await.TIMEOUT);

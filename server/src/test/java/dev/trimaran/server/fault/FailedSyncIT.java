@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A server process whose fsync fails acknowledges nothing more and ends. */
+/** After a failed fsync, a server acknowledges no more writes and exits. */
 class FailedSyncIT {
 
   @TempDir static Path directory;
@@ -86,7 +86,7 @@ class FailedSyncIT {
     require(said.contains("syncs fail from now on"), said);
   }
 
-  /** The first node may have led: what it had taken then ends without an outcome. */
+  /** If the first node was the leader, the writes that it had accepted have an unknown outcome. */
   private static void putDuringElection(ClusterUnderTest cluster, String key) {
     for (int attempt = 0; attempt < 3; attempt++) {
       try {
@@ -100,7 +100,7 @@ class FailedSyncIT {
   }
 
   @Test
-  void aNodeAloneEndsAndAcknowledgesNothing() throws Exception {
+  void aSingleNodeExitsAfterAFailedFsyncWithoutAcknowledgingTheWrite() throws Exception {
     try (var cluster = TestProgram.startHealthy(program(), 1, directory)) {
       ask(cluster, 0, kv -> kv.put(put("before")));
       failSyncs(cluster, 0);
@@ -113,14 +113,14 @@ class FailedSyncIT {
   }
 
   @Test
-  void theOthersGoOn() throws Exception {
+  void theClusterStaysAvailableAfterAFailedFsyncOnOneNode() throws Exception {
     try (var cluster = ClusterUnderTest.prepare(ClusterSpec.of(program(), 3), directory)) {
       cluster.launch(program(), 1);
       cluster.launch(TestProgram.trimaran(), 2, 3);
       cluster.awaitProbe(Port.CLIENT, "/health");
       ask(cluster, 0, kv -> kv.put(put("before")));
       failSyncs(cluster, 0);
-      // Whichever leads: this write reaches the log of the first node too.
+      // This write reaches the first node's log regardless of which node is the leader.
       putDuringElection(cluster, "during");
       assertThat(cluster.servers().get(0).awaitExit(END_LIMIT)).isEqualTo(FAULT);
       ask(cluster, 2, kv -> kv.put(put("after")));

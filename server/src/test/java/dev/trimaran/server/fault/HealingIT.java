@@ -89,7 +89,7 @@ class HealingIT {
   }
 
   @Test
-  void oneDamagedNodeHealsItself() throws Exception {
+  void aSingleCorruptedNodeIsRepairedAutomatically() throws Exception {
     writeBulk();
     write();
     assertThat(files(1).stream().map(Path::toString))
@@ -117,7 +117,7 @@ class HealingIT {
   }
 
   @Test
-  void twoDamagedNodesGiveNoWrongAnswer() throws Exception {
+  void aClusterWithTwoCorruptedNodesReturnsNoWrongData() throws Exception {
     write();
     cluster.shutDown(1, 2, 3);
     for (int node = 1; node <= 2; node++) {

@@ -1,7 +1,4 @@
-/**
- * Faults of the operating system under a real server process: the kernel itself refuses its calls,
- * and the server is the one that users run.
- */
+/** Tests in which the kernel fails the system calls of an unmodified server process. */
 @NullMarked
 package dev.trimaran.server.fault;
 

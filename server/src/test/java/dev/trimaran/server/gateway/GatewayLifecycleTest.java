@@ -151,7 +151,7 @@ class GatewayLifecycleTest {
 
   @Test
   @Order(Integer.MAX_VALUE)
-  void aStoppingServerTellsEveryClientThatWaits() throws IOException {
+  void shutdownNotifiesEveryWaitingClient() throws IOException {
     ManagedChannel channel = NettyChannelBuilder.forTarget(endpoint).usePlaintext().build();
     String campaign = "{'name':'ZQ=='}";
     assertThat(answer("election/campaign", campaign)).startsWith("200 ");

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The answers are those of etcd 3.4.23 to the same requests. */
+/** The expected responses are etcd 3.4.23's responses to the same requests. */
 class JsonGatewayTest {
 
   private static final HttpClient CLIENT =
@@ -48,7 +48,7 @@ class JsonGatewayTest {
         .POST(HttpRequest.BodyPublishers.ofString(body));
   }
 
-  /** Status and body, without headers, whose numbers differ. */
+  /** Returns the status and the body without etcd's response headers, whose values vary. */
   private static String answer(String path, String body) throws Exception {
     var response = CLIENT.send(post(path, body).build(), HttpResponse.BodyHandlers.ofString());
     return response.statusCode()
@@ -99,8 +99,8 @@ class JsonGatewayTest {
 
   @Test
   @Tag("slow")
-  void largeAnswersGiveTheirMemoryBack() throws Exception {
-    long shared = Runtime.getRuntime().maxMemory() / 4; // by the replies that are on their way
+  void largeResponsesReleaseTheirMemory() throws Exception {
+    long shared = Runtime.getRuntime().maxMemory() / 4; // the budget for responses in flight
     String value = Base64.getEncoder().encodeToString(new byte[1 << 20]);
     assertThat(answer("/v3/kv/put", "{\"key\":\"YmlnCg==\",\"value\":\"" + value + "\"}"))
         .isEqualTo("200 {}");
@@ -110,7 +110,7 @@ class JsonGatewayTest {
   }
 
   @Test
-  void aWatchIsAnsweredPieceByPiece() throws Exception {
+  void aWatchStreamsOneJsonResponsePerLine() throws Exception {
     String value =
         Base64.getEncoder().encodeToString("x".repeat(1_000_000).getBytes(StandardCharsets.UTF_8));
     assertThat(answer("/v3/kv/put", "{\"key\":\"dw==\",\"value\":\"" + value + "\"}"))
@@ -128,9 +128,9 @@ class JsonGatewayTest {
     }
   }
 
-  /** Any page that somebody looks at could write to a store on the same machine. */
+  /** Otherwise, any web page open in a browser could write to a store on the same machine. */
   @Test
-  void webPagesAreRefused() throws Exception {
+  void rejectsCrossOriginRequests() throws Exception {
     var response =
         CLIENT.send(
             post("/v3/kv/put", "{\"key\":\"cA==\"}").header("Origin", "http://example.com").build(),

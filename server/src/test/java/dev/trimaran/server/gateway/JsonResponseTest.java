@@ -123,7 +123,7 @@ class JsonResponseTest {
   }
 
   @Test
-  void thePiecesAreSmallAndAddUpToTheTextOfProtobufsPrinter() throws IOException {
+  void chunksAreSmallAndTogetherMatchProtobufsJsonOutput() throws IOException {
     var users =
         AuthUserListResponse.newBuilder()
             .addUsers("")
@@ -184,7 +184,7 @@ class JsonResponseTest {
   }
 
   @Test
-  void aTrickleDoesNotKeepALargeResponseWhileMemoryIsDenied() {
+  void aSlowReaderCannotRetainALargeResponseWhileMemoryIsDenied() {
     var client = new Client();
     client.response.sendUnary(events(100, 100_000));
     tick(Backlog.MAX_STALLED_TICKS / 2);
@@ -198,7 +198,7 @@ class JsonResponseTest {
   }
 
   @Test
-  void piecesShrinkAsMoreClientsStall() {
+  void chunksShrinkAsMoreClientsStall() {
     WatchResponse message = events(1, 1 << 20);
     for (int i = 0; i < 200; i++) {
       new Client().response.sendLine(message);

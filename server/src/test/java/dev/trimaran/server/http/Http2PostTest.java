@@ -160,7 +160,7 @@ class Http2PostTest {
   }
 
   @Test
-  void largeBodiesAndWebPagesAreRejected() {
+  void rejectsLargeBodiesAndCrossOriginRequests() {
     assertThat(new Call(post("/echo"), MAX_BODY_BYTES + 1).response.join()).startsWith("413 ");
     assertThat(new Call(post("/echo").set("origin", "http://example.org"), 1).response.join())
         .startsWith("403 ");

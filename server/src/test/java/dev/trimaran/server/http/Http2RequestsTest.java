@@ -44,9 +44,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * Probes that speak HTTP/2 at once, as curl does after TLS or with {@code --http2-prior-knowledge}.
- */
+/** Probes that start with HTTP/2, as curl does over TLS or with {@code --http2-prior-knowledge}. */
 class Http2RequestsTest {
 
   private static final HttpGuard GUARD =
@@ -174,7 +172,7 @@ class Http2RequestsTest {
   }
 
   @Test
-  void pathsAreServedAsOverTheOlderProtocol() {
+  void servesTheSameRoutesOverHttp2AsOverHttp1() {
     Answer hello = ask("GET", "/hello?you");
     assertThat(hello.status()).isEqualTo("200");
     assertThat(hello.body()).isEqualTo("hi you");
@@ -189,7 +187,7 @@ class Http2RequestsTest {
   }
 
   @Test
-  void theGuardIsAsked() {
+  void aProtectedPathRequiresAuthentication() {
     Answer refused = ask("GET", "/secret");
     assertThat(refused.status()).isEqualTo("401");
     assertThat(refused.headers().get("www-authenticate")).hasToString("Basic realm=\"trimaran\"");
@@ -198,7 +196,7 @@ class Http2RequestsTest {
   }
 
   @Test
-  void aSlowAnswerHoldsUpNoOther() {
+  void aSlowResponseDoesNotBlockOtherStreams() {
     CompletableFuture<Answer> slow = send(request("GET", "/late"), "");
     assertThat(ask("GET", "/hello?1").body()).isEqualTo("hi 1");
     assertThat(slow).isNotDone();
@@ -206,15 +204,15 @@ class Http2RequestsTest {
     assertThat(slow.join().body()).isEqualTo("at last");
   }
 
-  /** What follows the headers of such a request means nothing, and is not waited for. */
+  /** The server ignores the body of a GET request, and does not wait for it. */
   @Test
-  void anUnfinishedRequestIsAnsweredAndTheConnectionGoesOn() {
+  void respondsToAnUnfinishedRequestAndKeepsTheConnectionOpen() {
     assertThat(send(request("GET", "/hello?1"), "a body").join().body()).isEqualTo("hi 1");
     assertThat(ask("GET", "/hello?2").body()).isEqualTo("hi 2");
   }
 
   @Test
-  void aClientThatWentAwayEndsNothingForOthers() {
+  void aCanceledStreamDoesNotAffectOtherStreams() {
     Reader reader = new Reader();
     Channel stream =
         new Http2StreamChannelBootstrap(connection)
@@ -232,7 +230,7 @@ class Http2RequestsTest {
   }
 
   @Test
-  void callsGoToTheirServices() {
+  void grpcCallsReachTheGrpcServer() {
     ManagedChannel channel =
         NettyChannelBuilder.forAddress("127.0.0.1", server.getPort()).usePlaintext().build();
     try {

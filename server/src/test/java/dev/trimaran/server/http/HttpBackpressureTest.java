@@ -75,7 +75,7 @@ class HttpBackpressureTest {
     int before = reads;
     assertThat(connection.config().isAutoRead()).isFalse();
 
-    // One that is there in part makes the codec ask for the rest.
+    // A partial request makes the codec ask for more input.
     send(connection, "POST /slow HTTP/1.1\r\nContent-Length: 5\r\n\r\nab");
     assertThat(reads).isEqualTo(before);
 

@@ -87,7 +87,7 @@ class LongRequestTest {
   }
 
   @Test
-  void aStreamKeepsReadingAndServesNothingBehindIt() {
+  void keepsReadingDuringAStreamedResponseButDropsPipelinedRequests() {
     send(POST + POST);
     open.getFirst().sendChunk(new byte[] {'1'});
     connection.runPendingTasks();

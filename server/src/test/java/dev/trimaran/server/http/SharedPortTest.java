@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 class SharedPortTest {
 
-  /** Longer than a busy machine keeps a client from its first word. */
+  /** Long enough for a client on a busy machine to send its first bytes. */
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private Server server;
@@ -89,7 +89,7 @@ class SharedPortTest {
   }
 
   @Test
-  void bothProtocolsAreServed() throws IOException {
+  void servesHttpAndGrpcOnOnePort() throws IOException {
     PutResponse response = KVGrpc.newBlockingStub(channel).put(PutRequest.getDefaultInstance());
     assertThat(response.getHeader().getRevision()).isEqualTo(42);
     assertThat(talk("GET /hello?you HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n"))
@@ -109,7 +109,7 @@ class SharedPortTest {
   }
 
   @Test
-  void slowFirstBytesAreAwaited() throws IOException {
+  void detectsTheProtocolWhenTheFirstBytesArriveSeparately() throws IOException {
     try (Socket socket = connect()) {
       for (String part : new String[] {"P", "O", "ST /hello HTTP/1.1\r\nHost: x\r\n", "\r\n"}) {
         socket.getOutputStream().write(part.getBytes(StandardCharsets.ISO_8859_1));
@@ -121,7 +121,7 @@ class SharedPortTest {
   }
 
   @Test
-  void silenceIsClosed() throws IOException {
+  void closesAConnectionThatStallsBeforeProtocolDetection() throws IOException {
     stop();
     start(Duration.ofMillis(300));
     try (Socket socket = connect()) {
@@ -132,14 +132,14 @@ class SharedPortTest {
   }
 
   @Test
-  void garbageIsClosedOrRefused() throws IOException {
+  void rejectsMalformedRequests() throws IOException {
     assertThat(talk("\u0016\u0003\u0001 hello, I speak TLS")).isEmpty();
     assertThat(talk("GARBAGE\r\n\r\n")).startsWith("HTTP/1.1 400");
     assertThat(talk("PRI * HTTP/2.0\r\nnot a preface at all")).doesNotContain("HTTP/1.1");
   }
 
   @Test
-  void theOversizedIsRefused() throws IOException {
+  void rejectsAnOversizedUrlHeaderOrBody() throws IOException {
     assertThat(talk("GET /" + "x".repeat(300) + " HTTP/1.1\r\n\r\n")).startsWith("HTTP/1.1 414");
     assertThat(talk("GET / HTTP/1.1\r\nA: " + "x".repeat(500) + "\r\n\r\n"))
         .startsWith("HTTP/1.1 431");
@@ -148,7 +148,7 @@ class SharedPortTest {
   }
 
   @Test
-  void unknownPathsAndFaults() throws IOException {
+  void returns404ForAnUnknownPathAnd500ForAFailedHandler() throws IOException {
     assertThat(talk("GET /x HTTP/1.0\r\n\r\n"))
         .startsWith("HTTP/1.1 404")
         .contains("available paths: /broken /hello");

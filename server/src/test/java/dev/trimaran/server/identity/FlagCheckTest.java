@@ -66,7 +66,7 @@ class FlagCheckTest {
   }
 
   @Test
-  void aNodeThatRanAloneDoesNotPretendToHaveJoined() throws IOException {
+  void aStandaloneNodeCannotJoinAClusterWithItsExistingData() throws IOException {
     NodeIdentity alone = NodeIdentity.fromFlags(config("--name=n1"));
     assertRejected(check(alone, "--name=n1", "--join=a:1"), answers(), "empty directory");
     assertRejected(check(alone, "--name=n1", FOUNDERS), answers(), "member add");

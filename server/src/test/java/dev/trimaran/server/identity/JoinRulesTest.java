@@ -65,7 +65,7 @@ class JoinRulesTest {
   }
 
   @Test
-  void aFounderActsOnItsFlagsIfNobodyAnswersOrNothingHasChanged() {
+  void anInitialMemberUsesItsFlagsIfNoPeerRespondsOrMembersAreUnchanged() {
     for (PeerAnswers answers : List.of(answers(), OLD_RELEASE, answers(founded()))) {
       assertThat(decide(answers, "--name=n1", FOUNDERS)).isEqualTo(new Run(founded()));
       assertSays(decide(answers, "--name=n1", FOUNDERS, EXISTING), Refuse.class, "is empty, but");
@@ -100,7 +100,7 @@ class JoinRulesTest {
   }
 
   @Test
-  void aRejoiningNodeWaitsForAnAnswerUnlessItsPeersAreTooOldToGiveOne() {
+  void aRejoiningNodeWaitsForAResponseUnlessItsPeersRunAnOldRelease() {
     assertSays(decide(answers(), "--name=n1", FOUNDERS, REJOIN), Wait.class, "no member answers");
     assertThat(decide(OLD_RELEASE, "--name=n1", FOUNDERS, REJOIN)).isEqualTo(new Run(founded()));
     PeerAnswers nobodyToAsk = new PeerAnswers(List.of(), List.of(), List.of());
@@ -135,7 +135,7 @@ class JoinRulesTest {
   }
 
   @Test
-  void longerFlagsDoNotFoundASecondClusterNextToARunningNode() {
+  void extendingInitialClusterDoesNotBootstrapASecondCluster() {
     NodeIdentity alone = NodeIdentity.fromFlags(config("--name=n1", "--advertise-peer=a:1"));
     assertSays(decide(answers(alone), "--name=n2", FOUNDERS), Wait.class, "member add n2 b:1");
   }

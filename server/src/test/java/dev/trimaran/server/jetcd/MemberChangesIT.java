@@ -146,13 +146,13 @@ class MemberChangesIT {
   }
 
   @Test
-  void withEtcdctl() throws Exception {
+  void etcdctlReplacesTheLeaderUnderWrites() throws Exception {
     TestProgram.assumeEtcd();
     replaceTheLeader(new Etcdctl());
   }
 
   @Test
-  void withJetcd() throws Exception {
+  void jetcdReplacesTheLeaderUnderWrites() throws Exception {
     replaceTheLeader(new Jetcd());
   }
 
@@ -185,7 +185,7 @@ class MemberChangesIT {
       assertThat(cluster.servers().get(leader).awaitExit(TIMEOUT)).isZero();
       writer.awaitProgress();
 
-      // The new member must count now, because the cluster has lost two of its founders.
+      // The quorum now needs the new member, because two of the initial members are gone.
       cluster.servers().get((leader + 1) % 3).kill();
       writer.awaitProgress();
       assertStored(learner, Set.copyOf(writer.acknowledged), "n" + (leader + 1));

@@ -78,7 +78,8 @@ final class ObjectWriter {
           known == null ? server.send("POST", "", json) : server.send("PUT", "/" + name, json);
       assertThat(response.statusCode()).as("%s is not lost", name).isNotEqualTo(NOT_FOUND);
       if (response.statusCode() / 100 != 2) {
-        response = server.send("GET", "/" + name, ""); // This attempt or an earlier one may count.
+        response =
+            server.send("GET", "/" + name, ""); // This or an earlier attempt may have succeeded.
       }
       var object = JsonMapper.shared().readTree(response.body());
       return object.path("data").path("write").asString("").equals("" + history.size())

@@ -92,7 +92,7 @@ class KvServerTest {
   }
 
   @Test
-  void theStoreTakesNoMoreThanTheHeapCarries() throws Exception {
+  void anUnlimitedQuotaIsCappedAtAThirdOfTheHeap() throws Exception {
     try (RunningRoles store = launch(config("--quota-bytes=-1"))) {
       long third = Runtime.getRuntime().maxMemory() / 3;
       assertThat(get(kv(store), "/metrics").body())
@@ -119,9 +119,9 @@ class KvServerTest {
     }
   }
 
-  /** A probe that fails restarts the nodes just when somebody frees space. */
+  /** A failing probe would restart the nodes while an operator is freeing space. */
   @Test
-  void probesPassOverTheAlarmsThatTheyExclude() throws Exception {
+  void probesIgnoreExcludedAlarms() throws Exception {
     try (RunningRoles store = launch(config())) {
       KvServer node = kv(store);
       publish(node);
@@ -237,7 +237,7 @@ class KvServerTest {
   }
 
   @Test
-  void withoutALeaderItLivesButIsNotHealthy() throws Exception {
+  void aNodeWithoutALeaderIsLiveButNotHealthy() throws Exception {
 
     try (RunningRoles store = launch(new InProcessCluster(directory, 3).config(1))) {
       KvServer node = kv(store);
@@ -257,7 +257,7 @@ class KvServerTest {
 
   @Test
   @Tag("slow")
-  void whatWasWrittenIsThereAfterARestart() throws Exception {
+  void keysAndTheMemberIdSurviveARestart() throws Exception {
     ByteString key = ByteString.copyFromUtf8("k");
     String id;
     try (RunningRoles store = launch(config())) {
@@ -286,9 +286,9 @@ class KvServerTest {
     }
   }
 
-  /** Written when the store was the only Raft group and had the network for itself. */
+  /** The directory dates from when the key-value store was the only Raft group on the transport. */
   @Test
-  void aDirectoryOfAStoreThatRanAloneGoesOn() throws Exception {
+  void opensADataDirectoryWrittenWithASingleRaftGroup() throws Exception {
     ServerConfig config = config("--roles=kv,events", "--events-listen=127.0.0.1:0");
     NodeIdentity identity = NodeIdentity.fromFlags(config);
     KvMachine machine = new KvMachine(KvLimits.DEFAULT);
@@ -330,7 +330,7 @@ class KvServerTest {
 
   @Test
   @Tag("slow")
-  void refusesWhatItCannotHave() throws Exception {
+  void startupFailsIfDataIsMissingOrThePortOrDirectoryIsInUse() throws Exception {
     assertThatThrownBy(() -> launch(config("--initial-cluster-state=existing")))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("is empty, but --initial-cluster-state is existing");

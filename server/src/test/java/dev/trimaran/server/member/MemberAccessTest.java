@@ -97,7 +97,7 @@ class MemberAccessTest {
   }
 
   @Test
-  void aPortWithoutAuthenticationDoesNotDecideForTheOtherRoles() {
+  void memberChangesOnAnOpenPortCannotBypassAnotherRolesAuthentication() {
     var open = new MemberAccess(false, Set.of());
     var cache = new MemberAccess(false, Set.of(Role.CACHE));
     for (Port port : Port.values()) {
@@ -120,7 +120,8 @@ class MemberAccessTest {
 
   @Test
   @Tag("slow")
-  void theRuleFollowsTheStoresAuthentication(@TempDir Path directory) throws Exception {
+  void enablingKvAuthenticationRestrictsRemoteMemberChanges(@TempDir Path directory)
+      throws Exception {
     try (var store = launch(single(directory, "--bcrypt-cost=4"))) {
       MemberAccess access = requireNonNull(store.host()).memberService().access();
       assertThat(mayChange(access, Port.EVENTS, REMOTE)).isTrue();
@@ -134,7 +135,8 @@ class MemberAccessTest {
 
   @Test
   @Tag("slow")
-  void etcdsMemberApiFollowsTheRule(@TempDir Path directory) throws Exception {
+  void aCachePasswordRestrictsMemberChangesThroughEtcdsApi(@TempDir Path directory)
+      throws Exception {
     var password = Map.of("TRIMARAN_CACHE_PASSWORD", "secret");
     try (var store = startReady(single(directory, password, List.of("--roles=kv,cache")))) {
       assertThat(post(store, "/v3/cluster/member/remove", "{\"ID\":1}")).isEqualTo(403);

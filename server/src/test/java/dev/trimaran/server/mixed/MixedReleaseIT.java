@@ -45,32 +45,32 @@ class MixedReleaseIT {
   private final List<AssertionError> failures = new ArrayList<>();
 
   @Test
-  void withTheLastRelease() throws Exception {
+  void upgradesFromAndRollsBackToTheLastRelease() throws Exception {
     run(TestProgram.LAST_RELEASE, Set.of(Role.values()));
   }
 
   @Test
   @Tag("older-releases")
-  void withTheFourthRelease() throws Exception {
+  void upgradesFromAndRollsBackToTheFourthRelease() throws Exception {
     run("0.4.0", Set.of(Role.values()));
   }
 
   @Test
   @Tag("older-releases")
-  void withTheThirdRelease() throws Exception {
+  void upgradesFromAndRollsBackToTheThirdRelease() throws Exception {
     run("0.3.0", Set.of(Role.values()));
   }
 
   @Test
   @Tag("older-releases")
-  void withTheSecondRelease() throws Exception {
+  void upgradesFromAndRollsBackToTheSecondRelease() throws Exception {
     run("0.2.0", Set.of(Role.values()));
   }
 
   /** Release 0.1.0 had no cache cluster. */
   @Test
   @Tag("older-releases")
-  void withTheFirstRelease() throws Exception {
+  void upgradesFromAndRollsBackToTheFirstRelease() throws Exception {
     run("0.1.0", Set.of(Role.KV, Role.EVENTS));
   }
 

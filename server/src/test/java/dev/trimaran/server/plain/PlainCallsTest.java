@@ -165,7 +165,7 @@ class PlainCallsTest {
 
   @ParameterizedTest
   @EnumSource
-  void aStopAnswersAcceptedCallsAndRejectsNewOnes(Route route) throws IOException {
+  void shutdownCompletesAcceptedCallsAndRejectsNewCalls(Route route) throws IOException {
     Ports ports = listen(route);
     KvClient client = connect(route);
     var accepted = client.put("a", "");
@@ -200,7 +200,7 @@ class PlainCallsTest {
 
   @ParameterizedTest
   @EnumSource(names = {"DIRECT", "FRAMES"})
-  void aSlowWatcherHoldsItsServiceBack(Route route) throws IOException {
+  void aSlowWatcherAppliesBackpressureToTheService(Route route) throws IOException {
     listen(route);
     var resumed = new CompletableFuture<Boolean>();
     var received = new AtomicInteger();

@@ -94,7 +94,7 @@ class DrainTest {
 
   @ParameterizedTest
   @MethodSource("openEndedCalls")
-  void anOpenEndedCallIsSentToAnotherNode(
+  void drainingClosesAnOpenEndedCallAsUnavailable(
       MethodDescriptor<Message, Message> method, Message request) throws IOException {
     try (var call = new HeldCall(method, request)) {
       assertThat(call.wasIdle).isTrue();
@@ -104,7 +104,7 @@ class DrainTest {
 
   @Test
   @SuppressWarnings("unchecked")
-  void aCallThatNeverEndsDoesNotPreventTheStop() throws IOException {
+  void aCallThatNeverCompletesDoesNotBlockShutdown() throws IOException {
     var put = (MethodDescriptor<Message, Message>) (MethodDescriptor<?, ?>) KVGrpc.getPutMethod();
     try (var call = new HeldCall(put, PutRequest.getDefaultInstance())) {
       assertThat(join(call.end)).isEqualTo(Status.Code.UNAVAILABLE);

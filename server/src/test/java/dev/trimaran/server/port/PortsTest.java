@@ -32,7 +32,7 @@ class PortsTest {
 
   @TempDir Path directory;
 
-  /** Counts down at its first answer, and keeps how it ended. */
+  /** Counts down at the first response, and records the stream's final status. */
   private record Stream<T>(CountDownLatch begun, CompletableFuture<Status> end)
       implements StreamObserver<T> {
 
@@ -52,7 +52,7 @@ class PortsTest {
     }
   }
 
-  /** Clients take any other end for good: UNAVAILABLE makes them go on at another node. */
+  /** Clients fail over to another node after UNAVAILABLE, and treat any other status as final. */
   @Test
   void aNodeThatStopsEndsItsStreamsAsUnavailable() throws Exception {
 

@@ -36,7 +36,7 @@ class RunningPeersTest implements Network.Receiver {
   public void unreachable(NodeId peer) {}
 
   @Test
-  void aMemberThatTlsHidesIsNotTakenForDead(@TempDir Path directory) throws IOException {
+  void aMemberThatRequiresTlsIsNotAssumedToBeDown(@TempDir Path directory) throws IOException {
     var authority = CertificateAuthority.create("nodes");
     Tls tls =
         authority

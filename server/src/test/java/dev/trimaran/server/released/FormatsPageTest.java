@@ -20,7 +20,7 @@ class FormatsPageTest {
       Pattern.compile("\\| (\\d+) \\| `([\\w.]+)\\.(\\w+)\\.([A-Z_]+)` \\|");
 
   @Test
-  void eachVersionIsThatOfTheCode() throws IOException {
+  void documentedFormatVersionsMatchTheCode() throws IOException {
     List<String> page = new ArrayList<>();
     List<String> code = new ArrayList<>();
     Matcher row = ROW.matcher(Files.readString(ROOT.resolve("docs/reference/formats.md")));

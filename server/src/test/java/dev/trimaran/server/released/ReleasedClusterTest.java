@@ -151,7 +151,7 @@ class ReleasedClusterTest {
   }
 
   @Test
-  void keysWithTheirRevisionsAndLeases() throws IOException {
+  void readsKeysRevisionsAndLeasesFromAnEarlierRelease() throws IOException {
     List<String> keys =
         expected("key-value store").stream().filter(line -> line.startsWith("b'")).toList();
     assertThat(keys).isNotEmpty();
@@ -175,7 +175,7 @@ class ReleasedClusterTest {
   }
 
   @Test
-  void eventsAndTheirGroup() throws Exception {
+  void readsEventsAndSubscriptionGroupsFromAnEarlierRelease() throws Exception {
     String seeds =
         nodes.stream()
             .map(node -> node.events().address().toString())
@@ -205,7 +205,7 @@ class ReleasedClusterTest {
   }
 
   @Test
-  void theOwnershipTableWithItsFunctionAndUser() throws Exception {
+  void readsTheOwnershipTableFromAnEarlierRelease() throws Exception {
     OwnershipTable found = table.get();
     assertThat(found.nodes()).containsOnlyKeys(NODES);
     assertThat(found.rows()).hasSize(256).allMatch(row -> row.inSync().size() == 2);
@@ -214,7 +214,7 @@ class ReleasedClusterTest {
 
   /** The snapshots hold the first 300 strings, each at two of the three nodes. */
   @Test
-  void theSnapshotsOfTheCache() {
+  void loadsCacheSnapshotsFromAnEarlierRelease() {
     List<String> numbers = IntStream.rangeClosed(1, 300).mapToObj(Integer::toString).toList();
     String[] keys = numbers.stream().map(number -> "k" + number).toArray(String[]::new);
     List<List<String>> replies = new ArrayList<>();

@@ -31,7 +31,7 @@ import java.util.zip.ZipInputStream;
  */
 record ReleasedData(Path directory) {
 
-  /** Longer values are told by their length and checksum. */
+  /** Longer values are represented by their length and checksum. */
   private static final int LONGEST_TEXT = 40;
 
   static ReleasedData unpack(Path directory) throws IOException {
@@ -73,14 +73,14 @@ record ReleasedData(Path directory) {
     return directory.resolve(name);
   }
 
-  /** What clients read, in one line for each key or event. */
+  /** Returns the expected results, with one line for each key or event. */
   static List<String> expected(String name) throws IOException {
     try (InputStream lines = ReleasedData.class.getResourceAsStream("94553e1/" + name)) {
       return new String(Objects.requireNonNull(lines).readAllBytes(), UTF_8).lines().toList();
     }
   }
 
-  /** Bytes as the expected lines have them. */
+  /** Formats bytes as in the files of expected results. */
   static String text(byte[] bytes) {
     if (bytes.length > LONGEST_TEXT) {
       CRC32 checksum = new CRC32();

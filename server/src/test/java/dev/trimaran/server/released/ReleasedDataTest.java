@@ -70,7 +70,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
-/** What {@link ReleasedData} has is served by this build as it was by the one that wrote it. */
+/** This build serves {@link ReleasedData} with the same results as the build that wrote it. */
 @Tag("slow")
 class ReleasedDataTest {
 
@@ -100,7 +100,7 @@ class ReleasedDataTest {
   // ---- key-value store
 
   @Test
-  void keysAndTheirHistory() throws IOException {
+  void readsKeysAndTheirHistoryFromAnEarlierRelease() throws IOException {
     ManagedChannel channel = channel(kv(node).clientPorts().getFirst());
     KVGrpc.KVBlockingStub store = KVGrpc.newBlockingStub(channel);
     ByteString all = ByteString.copyFrom(new byte[1]);
@@ -138,13 +138,13 @@ class ReleasedDataTest {
   // ---- cache
 
   @Test
-  void cachedValuesOfEachType() throws IOException {
+  void readsCachedValuesOfEachTypeFromAnEarlierRelease() throws IOException {
     assertThat(cached(requireNonNull(node.cache()))).isEqualTo(ReleasedData.expected("cache.txt"));
   }
 
-  /** The second node begins empty, and in the end it alone has the data. */
+  /** The second node starts empty, and finally holds the only replica. */
   @Test
-  void theCacheBecomesAWholeClusterAndGetsCopies(@TempDir Path own) throws Exception {
+  void anOldStandaloneCacheBecomesAReplicatedUnshardedCluster(@TempDir Path own) throws Exception {
     ReleasedData copy = ReleasedData.unpack(own);
     List<String> ports = FreePorts.pick(6).stream().map(port -> "127.0.0.1:" + port).toList();
     String[] first = {
@@ -222,9 +222,9 @@ class ReleasedDataTest {
 
   // ---- events
 
-  /** With what the keys of subjects open. */
+  /** Includes the data that is decrypted with the subjects' keys. */
   @Test
-  void eventsAndTheirPositions() throws Exception {
+  void readsEventsAndTheirPositionsFromAnEarlierRelease() throws Exception {
     assertThat(events(requireNonNull(node.events()), NEXT_POSITION))
         .isEqualTo(ReleasedData.expected("events.txt"));
   }
@@ -254,7 +254,9 @@ class ReleasedDataTest {
     return stream.startsWith("$") && !stream.startsWith("$$");
   }
 
-  /** Its stream keeps three events; a scavenge takes the others away sooner or later. */
+  /**
+   * The event's stream retains three events, and a scavenge eventually removes the older events.
+   */
   private static boolean isHidden(RecordedEvent event) {
     return event.getStreamId().equals("filler-1") && event.getRevision() < 79_997;
   }
@@ -274,7 +276,7 @@ class ReleasedDataTest {
   }
 
   @Test
-  void persistentSubscriptions() throws Exception {
+  void listsPersistentSubscriptionsFromAnEarlierRelease() throws Exception {
     KurrentDBClient client = client(requireNonNull(node.events()));
     var groups = KurrentDBPersistentSubscriptionsClient.from(client).listAll();
     assertThat(groups.get(60, TimeUnit.SECONDS))
@@ -285,9 +287,9 @@ class ReleasedDataTest {
 
   // ---- backup
 
-  /** With the exported keys it gives what the data gives. */
+  /** With the exported keys, the backup yields the same events as the data directory. */
   @Test
-  void backupAndExportedKeys() throws Exception {
+  void restoresABackupAndExportedKeysFromAnEarlierRelease() throws Exception {
     ServerConfig config = released.config(directory.resolve("restored"));
     long next = EventRestore.run(config, released.path("backup"));
     try (RunningRoles running = startReady(config)) {
@@ -320,7 +322,7 @@ class ReleasedDataTest {
                 });
     try (InputStream in = Files.newInputStream(keys)) {
       SubjectKey key = SubjectKey.parseDelimitedFrom(in);
-      while (!key.getSubject().isEmpty()) { // the last is nobody's
+      while (!key.getSubject().isEmpty()) { // the last entry has no subject
         call.onNext(key);
         key = SubjectKey.parseDelimitedFrom(in);
       }
@@ -331,9 +333,9 @@ class ReleasedDataTest {
 
   // ---- read model
 
-  /** It goes on where it was, and is not made anew. */
+  /** The read model resumes from its checkpoint and is not rebuilt. */
   @Test
-  void readModel() throws Exception {
+  void resumesAReadModelFromAnEarlierRelease() throws Exception {
     assertThat(balancesAfterADeposit(released, requireNonNull(node.events())))
         .containsExactly("a0 196", "a1 153", "a2 159", "a3 165", "a4 171", "a5 177", "a6 1183");
   }

@@ -26,18 +26,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A log whose appends were judged by rules of their time. The build of commit 94553e1 took any
- * append of known ids for a repetition; five of the ten in this log were written, in this order:
+ * Replays a log that was written under an earlier idempotency rule. The build of commit 94553e1
+ * treated any append of known event IDs as a duplicate. It wrote five of these ten appends:
  *
  * <pre>
  *   a  no stream  1 2     written
  *   a  1          3       written
- *   a  2          1       a repetition
- *   a  2          1 2     a repetition
- *   a  2          2 9     refused
- *   a  7          3       a repetition
+ *   a  2          1       duplicate
+ *   a  2          1 2     duplicate
+ *   a  2          2 9     rejected
+ *   a  7          3       duplicate
  *   b  any        1       written
- *   b  0          1       a repetition
+ *   b  0          1       duplicate
  *   a  2          4       written
  *   b  0          5       written
  * </pre>
@@ -67,7 +67,7 @@ class ReleasedRulesTest {
 
   @Test
   @Tag("slow")
-  void oldAppendsAreJudgedAsTheyWereAndNewOnesByTheNewRule() throws Exception {
+  void replayUsesTheOldIdempotencyRuleAndNewAppendsUseTheNewRule() throws Exception {
     Path data = ReleasedData.unpack("repetitions.zip", directory).path("data");
     ServerConfig config = single(data, "--roles=events", "--initial-cluster=n1=127.0.0.1:2380");
     try (RunningRoles running = startReady(config)) {

@@ -32,7 +32,7 @@ class ReleasedSubjectsTest {
   @TempDir private Path directory = Path.of("");
 
   @Test
-  void keysOfSubjectsAndAReadModel() throws Exception {
+  void readsSubjectKeysAndAReadModelFromAnEarlierRelease() throws Exception {
     ReleasedData released = ReleasedData.unpack(ARCHIVE, directory);
     ServerConfig config = released.config(released.path("data"));
     try (RunningRoles running = startReady(config)) {
@@ -44,7 +44,7 @@ class ReleasedSubjectsTest {
   }
 
   @Test
-  void backupAndExportedKeys() throws Exception {
+  void restoresABackupAndExportedKeysFromAnEarlierRelease() throws Exception {
     ReleasedData released = ReleasedData.unpack(ARCHIVE, directory);
     ServerConfig config = released.config(directory.resolve("restored"));
     EventRestore.run(config, released.path("backup"));

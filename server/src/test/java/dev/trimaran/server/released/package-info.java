@@ -1,4 +1,4 @@
-/** What released builds have stored is opened by this one, whole. */
+/** Checks that this build reads all data that earlier releases have stored. */
 @NullMarked
 package dev.trimaran.server.released;
 

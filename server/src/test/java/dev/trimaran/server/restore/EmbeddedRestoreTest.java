@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An application outgrows its embedded store: a cluster goes on with the same events. */
+/** An application outgrows its embedded store, and moves its events to a cluster. */
 @Tag("slow")
 class EmbeddedRestoreTest {
 
@@ -46,7 +46,7 @@ class EmbeddedRestoreTest {
     return log.append(Append.to("s-" + number % 5, ExpectedRevision.ANY, List.of(event)));
   }
 
-  /** Records with arrays, as something that can be compared. */
+  /** Returns the events as strings, because records that contain arrays cannot be compared. */
   private static List<String> all(EventLog log, Read read) {
     return log.read(read.upToDate()).events().stream().map(EmbeddedRestoreTest::text).toList();
   }
@@ -66,7 +66,7 @@ class EmbeddedRestoreTest {
   }
 
   @Test
-  void aClusterGoesOnWithTheEventsOfAnEmbeddedStore() throws Exception {
+  void restoresAnEmbeddedStoreIntoAWritableCluster() throws Exception {
     Path embedded = directory.resolve("embedded");
     InProcessCluster cluster =
         new InProcessCluster(directory.resolve("cluster"), 3, "--roles=events");

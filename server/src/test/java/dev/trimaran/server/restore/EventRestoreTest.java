@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Backups of a cluster that is written to and loses its leader, and clusters made from them. */
+/** Backs up a cluster under writes and across a failover, and restores the backups. */
 class EventRestoreTest {
 
   private static final int EVENT_BYTES = 100_000;
@@ -53,7 +53,10 @@ class EventRestoreTest {
         store, node, number, metadata, ByteString.copyFrom(new byte[EVENT_BYTES]));
   }
 
-  /** Takes the backup from the leader, which ends after a few pages, then from the others. */
+  /**
+   * Starts a backup from the leader, stops the leader after a few pages, and resumes on other
+   * nodes.
+   */
   private static long backUpAcrossALossOfTheLeader(InProcessCluster cluster, int leader, Path to)
       throws IOException {
 
@@ -81,7 +84,7 @@ class EventRestoreTest {
 
   @Test
   @Tag("slow")
-  void aBackupUnderLoadThatLosesTheLeaderMakesANewClusterThatGoesOn() throws Exception {
+  void aBackupTakenUnderLoadAcrossAFailoverRestoresAWritableCluster() throws Exception {
     Path backup = directory.resolve("backup");
     List<ReadResp.ReadEvent> expected;
     long position;
@@ -160,7 +163,7 @@ class EventRestoreTest {
   }
 
   @Test
-  void noServerStartsOnWhatWasRestoredInPart() throws Exception {
+  void aServerDoesNotStartAfterAnInterruptedRestore() throws Exception {
     ServerConfig config =
         new InProcessCluster(directory.resolve("part"), 3, "--roles=events").config(1);
     Path data = config.member().dataDir();
@@ -176,7 +179,7 @@ class EventRestoreTest {
   }
 
   @Test
-  void whatIsNoWholeBackupOrNoEmptyDirectoryIsRefused() throws Exception {
+  void rejectsAMissingOrIncompleteBackupAndANonEmptyDirectory() throws Exception {
     Path backup = directory.resolve("backup");
     InProcessCluster cluster = new InProcessCluster(directory.resolve("one"), 3, "--roles=events");
     ServerConfig config = cluster.config(1);

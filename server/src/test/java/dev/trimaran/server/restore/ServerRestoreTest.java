@@ -139,7 +139,7 @@ class ServerRestoreTest {
   }
 
   @Test
-  void aLogNeedsItsRoleAndUnusedFlagsAndLeftoverFilesAreReported() throws IOException {
+  void restoreRequiresTheEventsRoleAndReportsUnusedFlagsAndFiles() throws IOException {
     writeBackupWithoutStore();
     assertRejected("--restore @backup", "does not have the events role");
 
@@ -151,7 +151,7 @@ class ServerRestoreTest {
   }
 
   @Test
-  void onlyADirectoryWithoutOwnFilesIsTakenForEtcds() throws IOException {
+  void detectsAnEtcdDirectoryOnlyIfItHasNoTrimaranFiles() throws IOException {
     Path etcd = directory.resolve("etcd");
     assertThat(EtcdDirectory.objection(etcd)).isEmpty();
     Files.createDirectories(etcd.resolve("member/snap"));

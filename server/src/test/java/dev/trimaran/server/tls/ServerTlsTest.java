@@ -237,7 +237,7 @@ class ServerTlsTest {
   }
 
   @Test
-  void aSelfSignedCertificateIsKeptUntilItsHostsChangeOrItNearsItsEnd() throws IOException {
+  void aSelfSignedCertificateIsKeptUntilItsHostsChangeOrItNearsExpiry() throws IOException {
     ServerTls first = load("--auto-tls --peer-auto-tls");
     assertThat(first.warnings()).hasSize(2).allMatch(line -> line.contains("unverified"));
     assertThat(first.peers().map(Tls::verifies)).contains(false);

@@ -19,10 +19,10 @@ import java.nio.charset.StandardCharsets;
  */
 public final class FailingSyncs {
 
-  /** Printed when the filter is in force. */
+  /** Printed when the filter is installed. */
   private static final String ARMED = "syncs fail from now on";
 
-  /** Printed, with a reason, when it cannot be. */
+  /** Printed with a reason if the filter cannot be installed. */
   private static final String UNABLE = "syncs cannot be made to fail";
 
   private static final int PR_SET_NO_NEW_PRIVS = 38;
