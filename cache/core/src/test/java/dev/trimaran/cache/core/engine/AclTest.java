@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Users and their permissions, as redis-server 7.0.15 has them. */
+/** Users and permissions behave as in redis-server 7.0.15. */
 final class AclTest {
 
   private static final String HASH =
@@ -28,7 +28,7 @@ final class AclTest {
   }
 
   @Test
-  void aUserDoesWhatItMay() {
+  void enforcesCommandAndKeyPermissionsAndLogsDenials() {
     EngineHarness.User bob = harness.user();
     assertThat(bob.run("AUTH bob pw")).isEqualTo("+OK");
     assertThat(bob.run("SET a 1")).isEqualTo("+OK");
@@ -44,7 +44,7 @@ final class AclTest {
   }
 
   @Test
-  void aRefusalSpoilsTheTransaction() {
+  void aDeniedCommandAbortsTheTransaction() {
     EngineHarness.User bob = harness.user();
     admin.run("ACL SETUSER bob +multi +exec");
     bob.run("AUTH bob pw");
@@ -54,7 +54,7 @@ final class AclTest {
   }
 
   @Test
-  void selectorsAddToTheRoot() {
+  void selectorsAddToTheRootPermissions() {
     admin.run("ACL SETUSER bob (+get ~x) %R~r*");
     assertThat(admin.run("ACL DRYRUN bob GET x")).isEqualTo("+OK");
     assertThat(admin.run("ACL DRYRUN bob GET r1")).isEqualTo("+OK");
@@ -67,7 +67,7 @@ final class AclTest {
   }
 
   @Test
-  void rulesThatAreNoneAreRefused() {
+  void rejectsInvalidRulesAndDeletionOfTheDefaultUser() {
     assertThat(admin.run("ACL SETUSER bob foo"))
         .isEqualTo("-ERR Error in ACL SETUSER modifier 'foo': Syntax error");
     assertThat(admin.run("ACL SETUSER bob +foo"))
@@ -80,7 +80,7 @@ final class AclTest {
   }
 
   @Test
-  void subcommandsAreGivenAndTakenOneByOne() {
+  void subcommandsAreGrantedAndRevokedIndividually() {
     admin.run("ACL SETUSER bob allcommands -config -config|get +config|get");
     assertThat(admin.run("ACL GETUSER bob")).contains("+@all -config +config|get");
     assertThat(admin.run("ACL DRYRUN bob CONFIG GET save")).isEqualTo("+OK");
@@ -88,7 +88,7 @@ final class AclTest {
   }
 
   @Test
-  void whoIsRemovedIsDisconnected() {
+  void deletingAUserDisconnectsItsClients() {
     EngineHarness.User bob = harness.user();
     bob.run("AUTH bob pw");
     assertThat(admin.run("ACL DELUSER bob nobody")).isEqualTo(":1");
@@ -96,7 +96,7 @@ final class AclTest {
   }
 
   @Test
-  void whoMayOnlyWriteNeedsNoRightToRead() {
+  void readAndWritePermissionsOnKeysAreCheckedSeparately() {
     admin.run("ACL SETUSER w on nopass %W~w:* %R~r:* +@all");
     EngineHarness.User writer = harness.user();
     writer.run("AUTH w x");
@@ -135,7 +135,7 @@ final class AclTest {
   }
 
   @Test
-  void sortFollowsPatternsOnlyForThoseWhoReadAllKeys() {
+  void sortPatternsRequireReadPermissionOnAllKeys() {
     admin.run("ACL SETUSER bob +sort");
     EngineHarness.User bob = harness.user();
     bob.run("AUTH bob pw");
@@ -160,7 +160,7 @@ final class AclTest {
   }
 
   @Test
-  void onePatternMustAllowAllThatIsDone() {
+  void aReadWriteCommandNeedsBothPermissionsFromOnePattern() {
     admin.run("ACL SETUSER bob +incr %R~n* %W~n1* %R~m %W~m");
     assertThat(admin.run("ACL DRYRUN bob INCR n1")).endsWith("access the 'n1' key");
     assertThat(admin.run("ACL DRYRUN bob INCR m")).isEqualTo("+OK");
@@ -168,7 +168,7 @@ final class AclTest {
   }
 
   @Test
-  void aCommandIsAllowedWithOneFirstArgument() {
+  void aRuleCanRestrictACommandToAGivenFirstArgument() {
     admin.run("ACL SETUSER a +select|0 +SET|X ~*");
     assertThat(admin.run("ACL GETUSER a")).contains("-@all +select|0 +set|x");
     assertThat(admin.run("ACL DRYRUN a SELECT 0")).isEqualTo("+OK");
@@ -187,7 +187,7 @@ final class AclTest {
   }
 
   @Test
-  void lastSaveAndSortAreDangerous() {
+  void lastSaveAndSortAreInTheDangerousCategory() {
     admin.run("ACL SETUSER a +@all -@dangerous ~*");
     for (String request : new String[] {"LASTSAVE", "ROLE", "SORT a", "SORT_RO a"}) {
       assertThat(admin.run("ACL DRYRUN a " + request)).contains("no permissions to run");
@@ -212,7 +212,7 @@ final class AclTest {
   }
 
   @Test
-  void whatWasQueuedIsCheckedAgainWhenItRuns() {
+  void execRechecksThePermissionsOfQueuedCommands() {
     admin.run("ACL SETUSER alice on >pw allkeys allchannels allcommands");
     EngineHarness.User alice = harness.user();
     alice.run("AUTH alice pw");
@@ -249,7 +249,8 @@ final class AclTest {
     "SUBSCRIBE a1, off, false",
     "SUBSCRIBE a1, -subscribe, false"
   })
-  void whoListensToWhatItMayNoLongerHearIsDisconnected(String request, String rules, boolean ends) {
+  void aSubscriberThatLosesItsChannelPermissionIsDisconnected(
+      String request, String rules, boolean ends) {
     admin.run("ACL SETUSER alice on >pw allkeys allcommands &a* &b*");
     EngineHarness.User alice = harness.user();
     alice.run("AUTH alice pw");
@@ -262,7 +263,7 @@ final class AclTest {
   }
 
   @Test
-  void othersThatListenAreNotDisconnected() {
+  void revokingChannelsDoesNotDisconnectOtherUsers() {
     admin.run("ACL SETUSER alice on >pw allkeys allcommands &a*");
     EngineHarness.User other = harness.user();
     other.run("SUBSCRIBE a1");

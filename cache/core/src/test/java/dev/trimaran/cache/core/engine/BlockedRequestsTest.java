@@ -12,7 +12,7 @@ class BlockedRequestsTest {
   private final EngineHarness.User third = cache.user();
 
   @Test
-  void whoCameFirstIsServedFirst() {
+  void servesBlockedClientsInArrivalOrder() {
     assertThat(one.run("BLPOP a 0")).isEmpty();
     assertThat(other.run("BLPOP b a 0")).isEmpty();
     assertThat(third.run("RPUSH a 1")).isEqualTo(":1");
@@ -24,7 +24,7 @@ class BlockedRequestsTest {
   }
 
   @Test
-  void oneRequestMayServeSeveral() {
+  void onePushCanUnblockSeveralClients() {
     one.run("BLPOP a 0");
     other.run("BRPOP a 0");
     assertThat(third.run("RPUSH a 1 2 3")).isEqualTo(":3");
@@ -33,7 +33,7 @@ class BlockedRequestsTest {
   }
 
   @Test
-  void anElementMayPassThroughSeveralThatWait() {
+  void blmoveUnblocksAClientWaitingOnItsDestination() {
     one.run("BLMOVE a b LEFT RIGHT 0");
     other.run("BLPOP b 0");
     third.run("RPUSH a 1");
@@ -42,7 +42,7 @@ class BlockedRequestsTest {
   }
 
   @Test
-  void whoHasWaitedTooLongIsToldNothing() {
+  void aBlockedRequestReturnsNullOnTimeout() {
     one.run("BLPOP a 0.1");
     other.run("BLMOVE a b LEFT LEFT 0.2");
     cache.pass(99);
@@ -54,7 +54,7 @@ class BlockedRequestsTest {
   }
 
   @Test
-  void aKeyOfAnotherTypeWakesNobody() {
+  void aKeyOfAnotherTypeDoesNotUnblockAClient() {
     one.run("BLPOP a 0");
     other.run("SET a 1");
     assertThat(one.heard()).isEmpty();
@@ -64,14 +64,14 @@ class BlockedRequestsTest {
   }
 
   @Test
-  void aTransactionWaitsForNothing() {
+  void blpopDoesNotBlockInATransaction() {
     one.run("MULTI");
     one.run("BLPOP a 0");
     assertThat(one.run("EXEC")).isEqualTo("*1 *-1");
   }
 
   @Test
-  void whoIsGoneIsNotServed() {
+  void aDisconnectedClientDoesNotConsumeAnElement() {
     one.run("BLPOP a 0");
     cache.engine.close(one.client);
     other.run("RPUSH a 1");

@@ -46,7 +46,7 @@ final class ClientBudgetTest {
     "MONITOR, SET k",
     "XREAD BLOCK 0 STREAMS s 0, XADD s * f"
   })
-  void aMessageForManyRecipientsExistsOnce(String listen, String send) {
+  void aMessageForManyRecipientsIsStoredOnce(String listen, String send) {
     List<EngineHarness.User> recipients = Stream.generate(this::open).limit(30).toList();
     recipients.forEach(each -> each.run(listen));
     recipients.forEach(EngineHarness.User::heard);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** What one client does to others: as redis-server 7.0.15 does it. */
+/** Commands that pause, unblock, list and kill other clients, as in redis-server 7.0.15. */
 class ClientControlTest {
 
   private final EngineHarness cache = new EngineHarness();
@@ -13,7 +13,7 @@ class ClientControlTest {
   private final long id = other.client.session().id();
 
   @Test
-  void aPauseHoldsAllOrWritesUntilItEnds() {
+  void clientPauseDelaysWritesOrAllCommandsUntilItsTimeout() {
     one.run("CLIENT PAUSE 100 WRITE");
     assertThat(other.run("GET a")).isEqualTo("$-1");
     assertThat(other.run("SET a 1")).isEmpty();
@@ -26,7 +26,7 @@ class ClientControlTest {
   }
 
   @Test
-  void aPauseCanBeEnded() {
+  void clientUnpauseResumesPausedRequests() {
     one.run("CLIENT PAUSE 1000 WRITE");
     assertThat(other.run("SET a 1")).isEmpty();
     assertThat(one.run("CLIENT LIST ID " + id)).contains("flags=b ");
@@ -39,7 +39,7 @@ class ClientControlTest {
   }
 
   @Test
-  void aWaitCanBeEnded() {
+  void clientUnblockReleasesABlockedClient() {
     assertThat(other.run("BLPOP l 0")).isEmpty();
     assertThat(one.run("CLIENT UNBLOCK " + id)).isEqualTo(":1");
     assertThat(other.heard()).isEqualTo("*-1");
@@ -50,7 +50,7 @@ class ClientControlTest {
   }
 
   @Test
-  void clientsAreEndedByAllFiltersTogether() {
+  void clientKillClosesOnlyClientsThatMatchAllFilters() {
     other.run("SUBSCRIBE c");
     assertThat(one.run("CLIENT KILL ID " + id + " TYPE normal")).isEqualTo(":0");
     assertThat(one.run("CLIENT KILL ID " + id + " USER default ADDR 1.2.3.4:5")).isEqualTo(":0");
@@ -65,7 +65,7 @@ class ClientControlTest {
   }
 
   @Test
-  void clientsAreListedAsTheyAreNamed() {
+  void clientListReturnsClientsInTheOrderOfTheGivenIds() {
     one.run("CLIENT NO-EVICT ON");
     long own = one.client.session().id();
     assertThat(one.run("CLIENT LIST ID " + own + " 99 " + id + " " + own))

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What locks use in place of scripts; the replies are those of Redis 8.8, and of Valkey 9. */
+/** Conditional writes, which locks use instead of scripts. Replies match Redis 8.8 and Valkey 9. */
 final class ConditionalWritesTest {
 
   private final EngineHarness harness = new EngineHarness();
@@ -54,7 +54,7 @@ final class ConditionalWritesTest {
   }
 
   @Test
-  void aClientWithoutTouchLeavesKeysIdleUnlessItTouchesThem() {
+  void aNoTouchClientResetsIdleTimeOnlyWithTouch() {
     user.run("SET k v");
     assertThat(user.run("CLIENT NO-TOUCH ON")).isEqualTo("+OK");
     assertThat(user.run("CLIENT INFO")).contains("flags=T");

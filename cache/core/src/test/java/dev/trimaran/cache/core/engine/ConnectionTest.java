@@ -54,12 +54,12 @@ final class ConnectionTest {
         "ACL WHOAMI > $7 default",
         "ACL LIST > *1 $34 user default on nopass ~* &* +@all",
       })
-  void answers(String request, String reply) {
+  void connectionCommandsReturnTheExpectedReplies(String request, String reply) {
     assertThat(user.run(request)).isEqualTo(reply);
   }
 
   @Test
-  void theLibraryOfAClientOutlivesAReset() {
+  void resetKeepsTheClientLibraryNameAndVersion() {
     user.run("CLIENT SETINFO LIB-NAME redis-py");
     user.run("CLIENT SETINFO LIB-VER 5.0.1");
     assertThat(user.run("RESET")).isEqualTo("+RESET");
@@ -76,7 +76,7 @@ final class ConnectionTest {
   }
 
   @Test
-  void withAPasswordAStrangerCanDoNothing() {
+  void requirepassRejectsCommandsUntilTheClientAuthenticates() {
     user.run("CONFIG SET requirepass secret");
     EngineHarness.User unauthenticated = harness.user();
     assertThat(unauthenticated.run("PING")).isEqualTo("-NOAUTH Authentication required.");
@@ -88,7 +88,7 @@ final class ConnectionTest {
   }
 
   @Test
-  void aClientThatWantsNoRepliesGetsNone() {
+  void clientReplyOffAndSkipSuppressReplies() {
     assertThat(user.run("CLIENT REPLY OFF")).isEmpty();
     assertThat(user.run("PING")).isEmpty();
     assertThat(user.run("CLIENT REPLY ON")).isEqualTo("+OK");
@@ -98,7 +98,7 @@ final class ConnectionTest {
   }
 
   @Test
-  void aClientThatWantsNoRepliesIsStillToldByItsChannels() {
+  void clientReplyOffAndSkipDoNotSuppressPushMessages() {
     user.run("HELLO 3");
     user.run("CLIENT REPLY OFF");
     assertThat(user.run("SUBSCRIBE c")).isEqualTo(">3 $9 subscribe $1 c :1");
@@ -121,7 +121,7 @@ final class ConnectionTest {
   }
 
   @Test
-  void pausedRequestsGoOnWhenThePauseEnds() {
+  void pausedRequestsResumeWhenThePauseExpires() {
     EngineHarness.User other = harness.user();
     assertThat(user.run("CLIENT PAUSE 100 WRITE")).isEqualTo("+OK");
     assertThat(other.run("GET a")).isEqualTo("$-1");
@@ -133,7 +133,7 @@ final class ConnectionTest {
   }
 
   @Test
-  void aSubscriberInTheOldProtocolIsLimited() {
+  void aResp2SubscriberCannotRunDataCommands() {
     user.run("SUBSCRIBE a");
     assertThat(user.run("GET a")).startsWith("-ERR Can't execute 'get': only (P|S)SUBSCRIBE");
     assertThat(user.run("PING")).isEqualTo("*2 $4 pong $0");

@@ -24,7 +24,7 @@ final class ConsumerLagTest {
   }
 
   @Test
-  void groupsAreAsRedis8ReportedThem() throws IOException {
+  void groupLagMatchesRepliesRecordedFromRedis8() throws IOException {
     List<String> lines;
     try (InputStream in = getClass().getResourceAsStream("/redis-8.8.0-groups.txt")) {
       lines = new String(requireNonNull(in).readAllBytes(), UTF_8).lines().toList();
@@ -79,7 +79,7 @@ final class ConsumerLagTest {
   }
 
   @Test
-  void aConsumerThatWaitsExistsAndIsJournalledOnce() {
+  void aBlockedConsumerIsCreatedAndJournaledOnce() {
     user.run("XGROUP CREATE s g 0 MKSTREAM");
     cache.journalled.clear();
     EngineHarness.User worker = cache.user();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A cursor misses nothing on another node, or after a restart, where the order differs. */
+/** A scan does not miss keys when the iteration order changes on another node or by a restart. */
 final class CursorTest {
   private static final int SIZE = 1000;
 
@@ -42,7 +42,7 @@ final class CursorTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"SCAN", "HSCAN h", "SSCAN s", "ZSCAN z"})
-  void startsAgainOnlyIfTheOrderHasChanged(String command) {
+  void aScanRestartsOnlyIfTheIterationOrderHasChanged(String command) {
     var servers = List.of(filled(1), filled(2));
     assertThat(scan(command, unused -> servers.getFirst()).size()).isEqualTo(SIZE);
     assertThat(Set.copyOf(scan(command, call -> servers.get(call < 4 ? 0 : 1))).size())
@@ -50,7 +50,7 @@ final class CursorTest {
   }
 
   @Test
-  void endsEvenIfEveryCallReachesAnotherReplica() {
+  void aScanTerminatesEvenIfEveryCallReachesAnotherReplica() {
     var servers = List.of(filled(1), filled(2));
     assertThat(Set.copyOf(scan("SSCAN s", call -> servers.get(call % 2))).size()).isEqualTo(SIZE);
   }

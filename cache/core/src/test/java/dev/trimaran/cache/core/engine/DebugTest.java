@@ -32,7 +32,7 @@ class DebugTest {
   }
 
   @Test
-  void digestsAreThoseOfRedis() {
+  void digestsMatchRedis() {
     assertThat(user.run("DEBUG DIGEST")).isEqualTo("+" + NOTHING);
     fill();
     // The digests of redis-server 7.0.15 after the same commands.
@@ -51,7 +51,7 @@ class DebugTest {
   }
 
   @Test
-  void aChangeIsSeenAndItsOrderIsNot() {
+  void theDigestDependsOnContentButNotOnSetInsertionOrder() {
     fill();
     String before = user.run("DEBUG DIGEST");
     user.run("SREM numbers 3 1 2");
@@ -65,7 +65,7 @@ class DebugTest {
   }
 
   @Test
-  void whatIsReloadedIsWhatThereWas() {
+  void debugReloadPreservesValuesAndExpiryTimes() {
     fill();
     user.run("SOFTEXPIREAT mortal 4000000");
     user.run("HPEXPIREAT hash 3000000 FIELDS 1 f");
@@ -81,7 +81,7 @@ class DebugTest {
   }
 
   @Test
-  void whoWatchesAKeyIsToldOfAReload() {
+  void debugReloadAbortsATransactionThatWatchesAKey() {
     fill();
     user.run("WATCH text");
     harness.user().run("DEBUG RELOAD");

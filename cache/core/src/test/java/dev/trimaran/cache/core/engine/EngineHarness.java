@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** An engine on a real store, with time in hand; several clients, replies as text. */
+/** An engine with a real store, a manual clock and several clients. Returns replies as text. */
 final class EngineHarness implements Journal {
 
   final List<String> journalled = new ArrayList<>();
@@ -80,13 +80,13 @@ final class EngineHarness implements Journal {
       client = engine.open(this);
     }
 
-    /** Runs a command of words separated by blanks; what has been written since the last one. */
+    /** Runs a space-separated command, and returns the output since the previous command. */
     String run(String line) {
       engine.request(client, Arguments.of(line.split(" ", -1)), reply, nowMs);
       return heard();
     }
 
-    /** What has been written and not heard. */
+    /** Returns the output that the test has not read yet. */
     String heard() {
       String text =
           new String(reply.copy(0, reply.length()), StandardCharsets.UTF_8)

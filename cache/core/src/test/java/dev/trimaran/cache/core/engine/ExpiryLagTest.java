@@ -11,7 +11,7 @@ class ExpiryLagTest {
   private final EngineHarness.User user = cache.user();
 
   @Test
-  void lateKeysAreSeenInTheHistogram() {
+  void infoReportsExpiryLagPercentiles() {
     for (int i = 0; i < 99; i++) {
       user.run("SET prompt" + i + " v PX 10");
     }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Fields expire by themselves wherever their hash goes, and are forgotten with it. */
+/** Field expiry follows a hash that is moved or copied, and is canceled when it is removed. */
 class FieldNotesTest {
 
   private final EngineHarness cache = new EngineHarness();
@@ -40,7 +40,7 @@ class FieldNotesTest {
         "FLUSHDB",
         "FLUSHALL"
       })
-  void nothingIsLeftOfAHashThatIsGone(String command) {
+  void removingAHashCancelsItsFieldExpiry(String command) {
     user.run("SADD other m");
     user.run("RPUSH list 1");
     assertThat(user.run(command)).doesNotStartWith("-");
@@ -48,11 +48,11 @@ class FieldNotesTest {
   }
 
   @Test
-  void nothingIsLeftOfAHashThatHasExpired() {
+  void expiryOfAHashCancelsItsFieldExpiry() {
     user.run("PEXPIRE h 10");
     cache.nowMs += 11;
     assertThat(user.run("EXISTS h")).isEqualTo(":0");
-    cache.pass(100); // The store looks once more where the key was.
+    cache.pass(100); // The store checks the removed key's position once more.
     assertThat(cache.engine.nextTick()).isEqualTo(Keyspace.NO_EXPIRY);
   }
 
@@ -66,7 +66,7 @@ class FieldNotesTest {
         "SWAPDB 0 0",
         "DEBUG RELOAD"
       })
-  void aHashThatWentElsewhereExpiresThere(String command) {
+  void fieldsOfAMovedHashStillExpire(String command) {
     cache.engine.settings().fixed("enable-debug-command", "yes");
     assertThat(user.run(command)).doesNotStartWith("-");
     cache.pass(1000);
@@ -76,7 +76,7 @@ class FieldNotesTest {
   }
 
   @Test
-  void aCopyExpiresToo() {
+  void fieldsOfACopiedHashExpire() {
     user.run("COPY h g");
     user.run("COPY h h DB 1");
     cache.pass(1000);
@@ -85,7 +85,7 @@ class FieldNotesTest {
   }
 
   @Test
-  void aHashThatCameWithItsDeadlinesExpires() {
+  void fieldsOfARestoredHashExpire() {
     Keyspace keys = cache.engine.databases().database(0);
     byte[] payload =
         new Serializer().serialize(keys, keys.find(new byte[] {'h'}, 0, 1, Access.PEEK));
@@ -98,7 +98,7 @@ class FieldNotesTest {
   }
 
   @Test
-  void databasesThatWereExchangedKeepTheirOwn() {
+  void fieldsExpireOnTimeAfterSwapdb() {
     user.run("SELECT 1");
     user.run("HSET later f v");
     user.run("HPEXPIRE later 3000 FIELDS 1 f");

@@ -52,7 +52,7 @@ final class FrozenDataTest {
   }
 
   @Test
-  void nothingIsEvictedNotEvenForAWriteThatWaits() {
+  void nothingIsEvictedDuringAPauseEvenForAPendingWrite() {
     operator.run("SET k v");
     operator.run("CLIENT PAUSE 1000 WRITE");
     operator.run("CONFIG SET maxmemory-policy allkeys-lru maxmemory 1");
@@ -67,7 +67,7 @@ final class FrozenDataTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"PUBLISH c m", "SPUBLISH c m", "PFCOUNT k"})
-  void commandsThatRedisReplicatesWaitAloneAndInATransaction(String command) {
+  void replicatedCommandsArePausedInsideAndOutsideTransactions(String command) {
     EngineHarness.User alone = cache.user();
     EngineHarness.User inTransaction = cache.user();
     inTransaction.run("MULTI");

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The changes that a listener in the process gets. */
+/** The key changes that an in-process listener receives. */
 class KeyChangesTest {
 
   private final EngineHarness cache = new EngineHarness();
@@ -35,7 +35,7 @@ class KeyChangesTest {
   }
 
   @Test
-  void strings() {
+  void reportsChangesToStringsWithTheirValues() {
     assertThat(after("SET k v", "SET k w EX 9", "APPEND k x", "GETSET k y", "DEL k", "DEL k"))
         .containsExactly("created k=v", "updated k=w", "updated k=wx", "updated k=y", "removed k");
     assertThat(after("MSET a 1 b 2", "MSET b 3 c 4"))
@@ -45,7 +45,7 @@ class KeyChangesTest {
   }
 
   @Test
-  void collections() {
+  void reportsChangesToCollections() {
     assertThat(after("RPUSH l 1", "RPUSH l 2", "LPOP l", "LPOP l"))
         .containsExactly("created l", "updated l", "updated l", "updated l", "removed l");
     assertThat(after("SADD s 1 2", "SMOVE s t 1", "SUNIONSTORE u s t", "ZADD z 1 m", "HSET h f v"))
@@ -54,7 +54,7 @@ class KeyChangesTest {
   }
 
   @Test
-  void names() {
+  void reportsRenamedCopiedAndMovedKeys() {
     after("SET a 1", "SET b 2");
     assertThat(after("RENAME a c", "RENAME c b", "COPY b d", "MOVE d 1"))
         .containsExactly(
@@ -68,7 +68,7 @@ class KeyChangesTest {
   }
 
   @Test
-  void whatTheStoreRemoves() {
+  void reportsExpiredKeysAndFlushes() {
     after("SET a 1 PX 10", "SET b 2 PX 10");
     received.clear();
     cache.nowMs += 11;
@@ -80,7 +80,7 @@ class KeyChangesTest {
   }
 
   @Test
-  void nobodyIsToldOfReads() {
+  void doesNotReportReadsOrNotifyARemovedListener() {
     after("SET a 1");
     assertThat(after("GET a", "EXISTS a", "GETEX a EX 9", "TOUCH a")).isEmpty();
     cache.engine.keyChanges().listener(null);

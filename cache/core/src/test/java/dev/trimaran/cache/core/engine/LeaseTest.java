@@ -25,7 +25,7 @@ class LeaseTest {
   }
 
   @Test
-  void oneIsToldToLoadTheOthersOfAMiss() {
+  void theFirstClientGetsTheLeaseAndOthersGetAMiss() {
     String token = token(one.run("GETLEASE k 1000"));
     assertThat(other.run("GETLEASE k 1000")).isEqualTo(MISS);
     assertThat(one.run("GETLEASE k 1000")).isEqualTo(MISS);
@@ -39,7 +39,7 @@ class LeaseTest {
   }
 
   @Test
-  void ofAThousandThatWaitOneLoads() {
+  void oneOfAThousandClientsLoadsTheValueWhileTheRestWait() {
     List<EngineHarness.User> users = new ArrayList<>();
     String token = "";
     for (int i = 0; i < 1000; i++) {
@@ -60,7 +60,7 @@ class LeaseTest {
   }
 
   @Test
-  void whoWaitsTooLongIsToldOfAMiss() {
+  void aWaitingClientGetsAMissOnTimeout() {
     one.run("GETLEASE k 5000");
     other.run("GETLEASE k 5000 WAIT 100");
     cache.pass(99);
@@ -70,7 +70,7 @@ class LeaseTest {
   }
 
   @Test
-  void whatIsRemovedOrChangedMeanwhileIsNotOverwritten() {
+  void aConcurrentWriteOrDeleteInvalidatesTheLease() {
     for (String change :
         List.of("DEL k", "UNLINK a k", "SET k x", "GETDEL k", "FLUSHALL", "SWAPDB 0 1", "INCR k")) {
       String token = token(one.run("GETLEASE k 5000"));
@@ -84,7 +84,7 @@ class LeaseTest {
   }
 
   @Test
-  void aRemovalLetsTheNextThatWaitsLoad() {
+  void deletingTheKeyGrantsALeaseToTheNextWaiter() {
     one.run("GETLEASE k 5000");
     other.run("GETLEASE k 5000 WAIT 0");
     third.run("GETLEASE k 5000 WAIT 0");
@@ -96,7 +96,7 @@ class LeaseTest {
   }
 
   @Test
-  void anEndOrAReturnHandsTheLeaseOn() {
+  void anExpiredOrReleasedLeasePassesToTheNextWaiter() {
     String lost = token(one.run("GETLEASE k 1000"));
     other.run("GETLEASE k 1000 WAIT 0");
     third.run("GETLEASE k 1000 WAIT 0");
@@ -112,7 +112,7 @@ class LeaseTest {
   }
 
   @Test
-  void whoIsGoneIsHandedNothing() {
+  void aDisconnectedWaiterIsNotGrantedTheLease() {
     one.run("GETLEASE k 1000");
     other.run("GETLEASE k 1000 WAIT 0");
     third.run("GETLEASE k 1000 WAIT 0");
@@ -122,7 +122,7 @@ class LeaseTest {
   }
 
   @Test
-  void anExpiryDoesNotTakeALeaseAway() {
+  void expiryOfTheOldValueDoesNotInvalidateTheLease() {
     one.run("SET k v PX 10");
     cache.nowMs += 20; // no tick yet
     String token = token(one.run("GETLEASE k 1000"));
@@ -131,7 +131,7 @@ class LeaseTest {
   }
 
   @Test
-  void aTransactionWaitsForNothing() {
+  void getleaseDoesNotBlockInATransaction() {
     one.run("GETLEASE k 1000");
     other.run("MULTI");
     other.run("GETLEASE k 1000 WAIT 0");
@@ -139,7 +139,7 @@ class LeaseTest {
   }
 
   @Test
-  void anotherTypeIsRefusedEvenWhileWaiting() {
+  void aKeyOfTheWrongTypeFailsNewAndWaitingRequests() {
     one.run("RPUSH list 1");
     assertThat(one.run("GETLEASE list 1000")).startsWith("-WRONGTYPE");
     one.run("GETLEASE k 1000");
@@ -149,7 +149,7 @@ class LeaseTest {
   }
 
   @Test
-  void wrongArgumentsAreRefused() {
+  void rejectsInvalidArguments() {
     assertThat(one.run("GETLEASE k 0"))
         .startsWith("-ERR the lease duration must be between 1 and 3600000");
     assertThat(one.run("GETLEASE k 3600001")).startsWith("-ERR the lease duration must be");
@@ -164,7 +164,7 @@ class LeaseTest {
   }
 
   @Test
-  void thereAreNoMoreLeasesThanTheLimit() {
+  void rejectsNewLeasesBeyondLeaseMaxKeys() {
     assertThat(one.run("CONFIG SET lease-max-keys 2")).isEqualTo("+OK");
     token(one.run("GETLEASE a 1000"));
     token(one.run("GETLEASE b 1000"));
@@ -178,7 +178,7 @@ class LeaseTest {
   /** Loaders that race with removals and with each other: no hit is older than the last removal. */
   @Test
   @Tag("seeded")
-  void neverAnOldValue() {
+  void aHitIsNeverOlderThanTheLastInvalidation() {
     Seeds.forEach(1, seed -> new LeaseTest().raceLoaders(new Random(seed)));
   }
 
@@ -191,7 +191,7 @@ class LeaseTest {
       tokens.add("");
       loaded.add(0);
     }
-    int source = 0; // what the database behind the cache holds
+    int source = 0; // the value in the database behind the cache
     for (int step = 0; step < 20_000; step++) {
       int i = random.nextInt(users.size());
       EngineHarness.User user = users.get(i);

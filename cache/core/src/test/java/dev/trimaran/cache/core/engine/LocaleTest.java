@@ -7,7 +7,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Programs read replies: they are the same wherever the server was started. */
+/** Programs parse replies, so replies must not depend on the server's locale. */
 final class LocaleTest {
 
   private static final String[] REQUESTS = {
@@ -51,7 +51,7 @@ final class LocaleTest {
   }
 
   @Test
-  void digitsAreThoseOfAscii() {
+  void repliesUseAsciiDigitsRegardlessOfTheLocale() {
     EngineHarness.User user = new EngineHarness().user();
     for (String request : REQUESTS) {
       assertThat(user.run(request)).as(request).isNotEmpty().matches("[\\x00-\\x7f]*");
@@ -59,7 +59,7 @@ final class LocaleTest {
   }
 
   @Test
-  void lettersAreThoseOfEnglish() {
+  void commandsAreCaseInsensitiveInTheTurkishLocale() {
     Locale.setDefault(Locale.forLanguageTag("tr-TR"));
     EngineHarness.User user = new EngineHarness().user();
     assertThat(user.run("info KEYSPACE")).contains("Keyspace");

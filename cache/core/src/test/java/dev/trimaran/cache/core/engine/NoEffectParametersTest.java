@@ -9,7 +9,7 @@ class NoEffectParametersTest {
   private final EngineHarness.User user = new EngineHarness().user();
 
   @Test
-  void whatToolsSetIsToldAgain() {
+  void compatibilityParametersAreValidatedAndCanBeReadBack() {
     assertThat(user.run("CONFIG SET lua-time-limit 100 activerehashing no")).isEqualTo("+OK");
     assertThat(user.run("CONFIG GET busy-reply-threshold"))
         .isEqualTo("*2 $20 busy-reply-threshold $3 100");

@@ -13,7 +13,7 @@ class PubSubTest {
   private final EngineHarness.User other = cache.user();
 
   @Test
-  void aMessageReachesWhoListensToItsChannelOrAPatternOfIt() {
+  void aMessageReachesChannelAndPatternSubscribers() {
     assertThat(one.run("SUBSCRIBE a b"))
         .isEqualTo("*3 $9 subscribe $1 a :1 *3 $9 subscribe $1 b :2");
     assertThat(one.run("PSUBSCRIBE a*")).isEqualTo("*3 $10 psubscribe $2 a* :3");
@@ -23,7 +23,7 @@ class PubSubTest {
   }
 
   @Test
-  void endsOfSubscriptionsAreCounted() {
+  void unsubscribeReturnsTheRemainingSubscriptionCount() {
     assertThat(one.run("UNSUBSCRIBE")).isEqualTo("*3 $11 unsubscribe $-1 :0");
     one.run("SUBSCRIBE a b");
     assertThat(one.run("UNSUBSCRIBE"))
@@ -32,7 +32,7 @@ class PubSubTest {
   }
 
   @Test
-  void shardChannelsAreApart() {
+  void shardChannelsAreSeparateFromRegularChannels() {
     assertThat(one.run("SSUBSCRIBE a")).isEqualTo("*3 $10 ssubscribe $1 a :1");
     assertThat(other.run("PUBLISH a hi")).isEqualTo(":0");
     assertThat(other.run("SPUBLISH a hi")).isEqualTo(":1");
@@ -40,7 +40,7 @@ class PubSubTest {
   }
 
   @Test
-  void whatIsListenedToIsTold() {
+  void pubsubReportsChannelsAndSubscriberCounts() {
     one.run("SUBSCRIBE a b");
     one.run("PSUBSCRIBE x*");
     assertThat(other.run("PUBSUB CHANNELS")).isEqualTo("*2 $1 a $1 b");
@@ -55,7 +55,7 @@ class PubSubTest {
   }
 
   @Test
-  void eventsOfKeysArePublishedWhenAskedFor() {
+  void publishesKeyspaceNotificationsOnlyWhenEnabled() {
     one.run("PSUBSCRIBE __key*");
     one.heard();
     other.run("SET a 1");
@@ -69,7 +69,7 @@ class PubSubTest {
   }
 
   @Test
-  void anExpiredKeyIsTold() {
+  void publishesANotificationWhenAKeyExpires() {
     cache.engine.events().classes(EventClasses.parse("Ex").orElseThrow());
     one.run("SUBSCRIBE __keyevent@0__:expired");
     other.run("PSETEX a 100 1");
@@ -78,7 +78,7 @@ class PubSubTest {
   }
 
   @Test
-  void aKeyThatIsReadAndMissingIsToldWhereMissesAreAskedFor() {
+  void publishesKeymissNotificationsOnlyWhenEnabled() {
     one.run("PSUBSCRIBE __keyevent*");
     cache.engine.events().classes(EventClasses.parse("EA").orElseThrow());
     other.run("GET a");
@@ -99,7 +99,7 @@ class PubSubTest {
   }
 
   @Test
-  void aLetterThatIsHiddenByOthersCounts() {
+  void theNewKeyFlagAppliesEvenWhenConfigGetOmitsIt() {
     one.run("PSUBSCRIBE __keyevent*");
     assertThat(other.run("CONFIG SET notify-keyspace-events EAn")).isEqualTo("+OK");
     assertThat(other.run("CONFIG GET notify-keyspace-events"))
@@ -109,7 +109,7 @@ class PubSubTest {
   }
 
   @Test
-  void theLettersOfTheClassesAreToldInTheirOrder() {
+  void formatsEventClassFlagsInCanonicalOrder() {
     assertThat(EventClasses.parse("EK$gmx").orElseThrow().text()).isEqualTo("g$xKEm");
     assertThat(EventClasses.parse("AKE").orElseThrow().text()).isEqualTo("AKE");
     assertThat(EventClasses.parse("nAKmE").orElseThrow().text()).isEqualTo("AKEm");
@@ -117,7 +117,7 @@ class PubSubTest {
   }
 
   @Test
-  void aKeyIsNewOnceWhateverItHolds() {
+  void publishesOneNewKeyNotificationPerKeyOfAnyType() {
     cache.engine.events().classes(EventClasses.parse("En").orElseThrow());
     one.run("PSUBSCRIBE *");
     for (String command :

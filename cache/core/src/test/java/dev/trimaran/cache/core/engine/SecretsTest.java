@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What those who look on see of passwords, as redis-server 7.0.15 shows it. */
+/** The slow log and {@code MONITOR} redact passwords, as in redis-server 7.0.15. */
 final class SecretsTest {
 
   private final EngineHarness harness = new EngineHarness();
@@ -37,7 +37,7 @@ final class SecretsTest {
     "ACL GETUSER alice, ACL GETUSER alice",
     "SET auth pw, SET auth pw"
   })
-  void theSlowlogHidesThem(String request, String shown) {
+  void theSlowLogRedactsPasswords(String request, String shown) {
     client.run(request);
     String[] words = shown.split(" ");
     StringBuilder expected = new StringBuilder("*" + words.length);
@@ -48,7 +48,7 @@ final class SecretsTest {
   }
 
   @Test
-  void monitorsDoNotSeeThem() {
+  void monitorDoesNotRevealPasswords() {
     EngineHarness.User monitor = harness.user();
     monitor.run("MONITOR");
     client.run("AUTH alice pw");

@@ -19,7 +19,7 @@ class StaleTest {
   }
 
   @Test
-  void aStaleValueIsToldWhileOneLoadsItAnew() {
+  void servesAStaleValueWhileOneClientRefreshesIt() {
     assertThat(load("k", "v", "PX 1000 SOFT 100")).isEqualTo(":1");
     assertThat(cache.journalled).containsExactly("SET k v PXAT 1001000", "SOFTEXPIREAT k 1000100");
     assertThat(one.run("SOFTTTL k")).isEqualTo(":100");
@@ -37,7 +37,7 @@ class StaleTest {
   }
 
   @Test
-  void aRefreshThatFailsIsTakenOverByAnother() {
+  void grantsANewRefreshLeaseWhenThePreviousLeaseExpires() {
     load("k", "v", "SOFT 100");
     cache.pass(100);
     assertThat(one.run("GETLEASE k 500")).contains("$16");
@@ -48,7 +48,7 @@ class StaleTest {
   }
 
   @Test
-  void atTheHardDeadlineItIsGoneAndTheRefreshGoesOn() {
+  void hardExpiryRemovesTheValueButKeepsTheRefreshLease() {
     load("k", "v", "PX 200 SOFT 100");
     cache.pass(150);
     String reply = one.run("GETLEASE k 500");
@@ -79,7 +79,7 @@ class StaleTest {
   }
 
   @Test
-  void anyWriteOfTheValueTakesItAwayADeadlineOrANameDoesNot() {
+  void writesClearTheSoftTtlButExpireAndRenameKeepIt() {
     String big = "x".repeat(5000);
     for (String value : List.of("7", "a".repeat(300), big)) {
       for (String keeps :
@@ -115,7 +115,7 @@ class StaleTest {
   }
 
   @Test
-  void whoComesEarlyLoadsTheOftenerTheNearerTheEnd() {
+  void anEarlyRefreshBecomesMoreLikelyAsExpiryApproaches() {
     load("k", "v", "PX 100000");
     int[] granted = new int[2];
     for (int i = 0; i < 1000; i++) {
@@ -136,7 +136,7 @@ class StaleTest {
   }
 
   @Test
-  void aStaleValueIsToldEvenWhereThereAreTooManyLeases() {
+  void servesAStaleValueEvenAtTheLeaseLimit() {
     load("k", "v", "SOFT 10");
     cache.pass(10);
     one.run("CONFIG SET lease-max-keys 0");

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Streams among the engine's other parts: waits, transactions, rights, copies, memory. */
+/** How streams interact with blocking, transactions, ACLs, {@code COPY} and memory accounting. */
 class StreamKeysTest {
 
   private static final String FIRST = "*1 *2 $1 s *1 *2 $3 1-0 *2 $1 f $1 v";
@@ -17,7 +17,7 @@ class StreamKeysTest {
   private final EngineHarness.User writer = cache.user();
 
   @Test
-  void everyReaderGetsWhatWasAddedSinceItsRequest() {
+  void everyBlockedReaderReceivesEntriesAddedAfterItsRequest() {
     writer.run("XADD s 0-1 f old");
     assertThat(one.run("XREAD BLOCK 0 STREAMS t s $ $")).isEmpty();
     assertThat(other.run("XREAD BLOCK 0 STREAMS s $")).isEmpty();
@@ -44,7 +44,7 @@ class StreamKeysTest {
   }
 
   @Test
-  void anEntryThatIsGoneAtOnceEndsNoWait() {
+  void anImmediatelyTrimmedEntryDoesNotUnblockAReader() {
     one.run("XREAD BLOCK 0 STREAMS s $");
     writer.run("XADD s MAXLEN 0 0-1 f gone");
     writer.run("XADD s 1 f v");
@@ -52,7 +52,7 @@ class StreamKeysTest {
   }
 
   @Test
-  void aWaitEndsWithAThousandEntriesAtMost() {
+  void anUnblockedReaderReceivesAtMostAThousandEntries() {
     one.run("XREAD BLOCK 0 STREAMS s $");
     writer.run("MULTI");
     for (int i = 0; i < 1001; i++) {
@@ -71,7 +71,7 @@ class StreamKeysTest {
     "SWAPDB 0 1, -NOGROUP",
     "XGROUP DESTROY s g, -NOGROUP"
   })
-  void aConsumerDoesNotWaitForWhatIsGone(String command, String error) {
+  void aBlockedConsumerGetsAnErrorIfItsStreamOrGroupIsRemoved(String command, String error) {
     writer.run("XGROUP CREATE s g $ MKSTREAM");
     one.run("XREADGROUP GROUP g ann BLOCK 0 STREAMS s >");
     writer.run(command);
@@ -81,7 +81,7 @@ class StreamKeysTest {
 
   @ParameterizedTest
   @CsvSource({"XADD s * f v, *-1", "XDEL s 1, *-1", "XREADGROUP GROUP g c STREAMS s >, *0"})
-  void onlyAChangeOfEntriesFailsATransaction(String command, String reply) {
+  void aWatchedStreamAbortsATransactionOnlyIfItsEntriesChange(String command, String reply) {
     writer.run("XADD s 1 f v");
     writer.run("XGROUP CREATE s g 0");
     one.run("WATCH s");
@@ -91,7 +91,7 @@ class StreamKeysTest {
   }
 
   @Test
-  void aConsumerCalledStreamsHidesNoKey() {
+  void aConsumerNamedStreamsDoesNotBypassKeyPermissions() {
     writer.run("ACL SETUSER app on nopass +@stream ~mine ~STREAMS");
     one.run("AUTH app x");
     String request = "XREADGROUP COUNT 1 GROUP g STREAMS STREAMS secret >";
@@ -102,7 +102,7 @@ class StreamKeysTest {
   }
 
   @Test
-  void anEmptyStreamStaysAKeyAndItsCopyIsItsOwn() {
+  void anEmptyStreamKeepsItsKeyAndIsCopiedIndependently() {
     writer.run("XADD s MAXLEN 0 7 f v");
     writer.run("COPY s t");
     writer.run("XGROUP CREATE t g 0");

@@ -16,8 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The journal of random stream commands gives the same streams on another engine, whose clock and
- * chunks are others.
+ * Replaying the journal of random stream commands reproduces the streams on an engine with a
+ * different clock and chunk size.
  */
 class StreamReplayTest {
 
@@ -68,7 +68,7 @@ class StreamReplayTest {
   @MethodSource("seeds")
   @Tag("seeded")
   @Tag("slow")
-  void sameStreams(long seed) {
+  void replayingTheJournalReproducesTheStreams(long seed) {
     SeededRandomness random = new SeededRandomness(seed);
     copy.nowMs = List.of(1_000_000L, 5L, 900_000_000_000L).get(Math.floorMod(seed, 3));
     observer.run("CONFIG SET stream-node-max-entries 3");
@@ -118,7 +118,7 @@ class StreamReplayTest {
     return place == Keyspace.ABSENT ? -1 : keys.version(place);
   }
 
-  /** All but the number of chunks, and the times at which consumers were seen or active. */
+  /** Omits the number of chunks, and the times at which consumers were seen or active. */
   private static String state(EngineHarness.User user, String key) {
     return user.run("XINFO STREAM " + key + " FULL COUNT 0")
         .replaceAll("(seen-time|active-time|radix-tree-\\w+) :-?\\d+", "");

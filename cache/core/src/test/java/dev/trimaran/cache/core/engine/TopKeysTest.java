@@ -17,7 +17,7 @@ class TopKeysTest {
   private final EngineHarness.User user = cache.user();
 
   @Test
-  void hotKeysAreTold() {
+  void hotkeysReportsTheMostAccessedKeys() {
     assertThat(user.run("HOTKEYS")).isEqualTo("*0");
     user.run("CONFIG SET hotkeys-sample 1");
     for (int i = 0; i < 30; i++) {
@@ -38,7 +38,7 @@ class TopKeysTest {
   }
 
   @Test
-  void bigKeysAreTold() {
+  void bigkeysReportsTheLargestKeys() {
     user.run("SET small " + "x".repeat(4000));
     user.run("SET text " + "x".repeat(50_000));
     for (int i = 0; i < 3000; i++) {
@@ -62,7 +62,7 @@ class TopKeysTest {
   }
 
   @Test
-  void wrongArgumentsAreRefused() {
+  void rejectsInvalidArguments() {
     assertThat(user.run("HOTKEYS 0")).isEqualTo("-ERR count should be greater than 0");
     assertThat(user.run("HOTKEYS x")).startsWith("-ERR value is not an integer");
     assertThat(user.run("HOTKEYS 1 2")).isEqualTo("-ERR syntax error");
@@ -72,10 +72,10 @@ class TopKeysTest {
     assertThat(user.run("CONFIG SET hotkeys-sample -1")).startsWith("-ERR CONFIG SET failed");
   }
 
-  /** After any writes, growth, cuts and removals the list has the biggest keys of all. */
+  /** The list contains the largest keys after values have grown, shrunk and been deleted. */
   @Test
   @Tag("slow")
-  void theBiggestAreFoundAmongMany() {
+  void bigkeysFindsTheLargestKeysAfterRandomWritesAndDeletes() {
     Random random = new Random(99);
     TreeMap<String, Integer> sizes = new TreeMap<>();
     for (int i = 0; i < 6000; i++) {

@@ -31,7 +31,7 @@ class TrackingTest {
   }
 
   @Test
-  void whoHasReadAKeyIsToldOfItsNextChangeOnce() {
+  void aReaderReceivesOneInvalidationForTheNextChangeOfAKey() {
     one.run("CLIENT TRACKING ON");
     one.run("GET a");
     other.run("SET a 1");
@@ -44,7 +44,7 @@ class TrackingTest {
   }
 
   @Test
-  void ofAllWaysToChangeAKey() {
+  void everyKindOfWriteSendsAnInvalidation() {
     one.run("CLIENT TRACKING ON");
     other.run("RPUSH l 1 2");
     for (String change :
@@ -67,7 +67,7 @@ class TrackingTest {
   }
 
   @Test
-  void itsOwnReplyComesFirst() {
+  void aWriterReceivesItsReplyBeforeTheInvalidation() {
     one.run("CLIENT TRACKING ON");
     one.run("GET a");
     assertThat(one.run("SET a 1")).isEqualTo("+OK " + gone("a"));
@@ -80,7 +80,7 @@ class TrackingTest {
   }
 
   @Test
-  void aChangeAfterTheReadIsToldAfterItsReply() {
+  void anInvalidationFollowsTheReplyToAnEarlierRead() {
     one.run("CLIENT TRACKING ON");
     other.run("SET a 1");
     cache.engine.request(
@@ -93,7 +93,7 @@ class TrackingTest {
   }
 
   @Test
-  void nothingStandsInsideTheReplyToAWait() {
+  void anInvalidationDoesNotSplitTheReplyToABlockingCommand() {
     one.run("CLIENT TRACKING ON");
     one.run("LLEN l");
     assertThat(one.run("BLPOP l 0")).isEmpty();
@@ -106,7 +106,7 @@ class TrackingTest {
   }
 
   @Test
-  void anErrorTakesNoMessageWithIt() {
+  void anErrorOrSuppressedReplyDoesNotDropAnInvalidation() {
     one.run("CLIENT TRACKING ON");
     other.run("SET a 1 PX 100");
     one.run("MGET a b");
@@ -117,7 +117,7 @@ class TrackingTest {
   }
 
   @Test
-  void keysThatExpireAndAreEvictedAreToldToo() {
+  void expiryAndEvictionSendInvalidations() {
     one.run("CLIENT TRACKING ON");
     other.run("PSETEX a 100 1");
     one.run("GET a");
@@ -132,7 +132,7 @@ class TrackingTest {
   }
 
   @Test
-  void nullTellsThatAllIsGone() {
+  void aFlushSendsANullInvalidation() {
     one.run("CLIENT TRACKING ON NOLOOP");
     one.run("GET a");
     other.run("FLUSHALL");
@@ -146,7 +146,7 @@ class TrackingTest {
   }
 
   @Test
-  void withNoloopOnlyOfTheChangesOfOthers() {
+  void noloopOmitsInvalidationsForTheClientsOwnWrites() {
     one.run("CLIENT TRACKING ON NOLOOP");
     one.run("GET a");
     assertThat(one.run("SET a 1")).isEqualTo("+OK");
@@ -156,7 +156,7 @@ class TrackingTest {
   }
 
   @Test
-  void broadcastsTellOfAllKeysOfAPrefixAtTheEndOfATurn() {
+  void broadcastModeBatchesInvalidationsByPrefix() {
     one.run("CLIENT TRACKING ON BCAST PREFIX a PREFIX b");
     other.run("SET a2 1");
     other.run("SET b1 1");
@@ -172,7 +172,7 @@ class TrackingTest {
   }
 
   @Test
-  void broadcastsLeaveOutOnesOwnChanges() {
+  void broadcastModeWithNoloopOmitsTheClientsOwnWrites() {
     one.run("CLIENT TRACKING ON BCAST NOLOOP");
     one.run("SET a 1");
     assertThat(received(one)).isEmpty();
@@ -183,7 +183,7 @@ class TrackingTest {
   }
 
   @Test
-  void optInAndOptOut() {
+  void clientCachingSelectsTrackedKeysInOptinAndOptoutModes() {
     one.run("CLIENT TRACKING ON OPTIN");
     one.run("GET a");
     one.run("CLIENT CACHING YES");
@@ -210,7 +210,7 @@ class TrackingTest {
   }
 
   @Test
-  void anotherConnectionIsToldInItsPlace() {
+  void redirectSendsInvalidationsToAnotherConnection() {
     EngineHarness.User listener = cache.user();
     long id = listener.client.session().id();
     listener.run("SUBSCRIBE __redis__:invalidate");
@@ -232,7 +232,7 @@ class TrackingTest {
   }
 
   @Test
-  void theTableIsBounded() {
+  void theTrackingTableInvalidatesKeysBeyondItsLimit() {
     other.run("CONFIG SET tracking-table-max-keys 2");
     one.run("CLIENT TRACKING ON NOLOOP");
     other.run("CLIENT TRACKING ON");
@@ -248,7 +248,7 @@ class TrackingTest {
   }
 
   @Test
-  void clientsThatAreGoneTakeNoRoomForever() {
+  void disconnectedClientsDoNotAccumulateInTheTrackingTable() {
     one.run("CLIENT TRACKING ON");
     for (int i = 0; i < 1000; i++) {
       EngineHarness.User guest = cache.user();
@@ -263,7 +263,7 @@ class TrackingTest {
   }
 
   @Test
-  void resetAndTheEndOfAConnectionEndIt() {
+  void resetAndDisconnectDisableTracking() {
     one.run("CLIENT TRACKING ON BCAST");
     assertThat(one.run("INFO clients")).contains("tracking_clients:1");
     assertThat(one.run("CLIENT INFO")).contains("flags=tB ");
@@ -277,7 +277,7 @@ class TrackingTest {
   }
 
   @Test
-  void optionsThatDoNotGoTogetherAreRefused() {
+  void rejectsIncompatibleTrackingOptions() {
     assertThat(one.run("CLIENT TRACKING ON PREFIX a")).startsWith("-ERR PREFIX option requires");
     assertThat(one.run("CLIENT TRACKING ON BCAST OPTIN")).startsWith("-ERR OPTIN and OPTOUT are");
     assertThat(one.run("CLIENT TRACKING ON OPTIN OPTOUT"))

@@ -21,7 +21,7 @@ class TransactionsTest {
   }
 
   @Test
-  void aRefusalWhileQueueingAbortsAll() {
+  void anErrorWhileQueueingAbortsTheTransaction() {
     one.run("MULTI");
     assertThat(one.run("NOSUCH x"))
         .isEqualTo("-ERR unknown command 'NOSUCH', with args beginning with: 'x'");
@@ -47,7 +47,7 @@ class TransactionsTest {
   }
 
   @Test
-  void smallRequestsOfATransactionAreBoundedToo() {
+  void smallQueuedCommandsCountTowardTheQueryBufferLimit() {
     one.run("CONFIG SET client-query-buffer-limit 1mb");
     one.run("MULTI");
     int queued = 0;
@@ -58,7 +58,7 @@ class TransactionsTest {
   }
 
   @Test
-  void aRefusalWhileRunningAbortsNothing() {
+  void anErrorDuringExecDoesNotAbortOtherCommands() {
     one.run("MULTI");
     one.run("SET a x");
     one.run("INCR a");
@@ -90,7 +90,7 @@ class TransactionsTest {
   }
 
   @Test
-  void nestingAndStraying() {
+  void rejectsNestedMultiAndMisplacedExecDiscardAndWatch() {
     assertThat(one.run("EXEC")).isEqualTo("-ERR EXEC without MULTI");
     assertThat(one.run("DISCARD")).isEqualTo("-ERR DISCARD without MULTI");
     one.run("MULTI");
@@ -107,7 +107,7 @@ class TransactionsTest {
   }
 
   @Test
-  void aKeyThatDidNotExistIsNotChangedByEmptyingTheDatabase() {
+  void flushallAbortsATransactionOnlyIfTheWatchedKeyExisted() {
     one.run("SET there 1");
     one.run("WATCH missing");
     one.run("FLUSHALL");
@@ -121,7 +121,7 @@ class TransactionsTest {
   }
 
   @Test
-  void aWatchedKeyIsChangedByTheDatabaseThatTakesTheOthersPlace() {
+  void swapdbAbortsATransactionIfItChangesAWatchedKey() {
     one.run("WATCH k");
     one.run("SWAPDB 0 1");
     one.run("MULTI");
@@ -136,7 +136,7 @@ class TransactionsTest {
   }
 
   @Test
-  void anExecThatIsRefusedEndsTheTransaction() {
+  void aRejectedExecDiscardsTheTransaction() {
     one.run("MULTI");
     assertThat(one.run("EXEC x"))
         .isEqualTo(

@@ -21,10 +21,10 @@ import java.util.List;
 /** Runs commands on a naive keyspace; returns replies, events and the journal as text. */
 public final class CommandHarness implements Databases, Effects {
 
-  /** What happened to keys: {@code "hset key"}. */
+  /** The keyspace events, such as {@code "hset key"}. */
   public final List<String> events = new ArrayList<>();
 
-  /** What was journalled in place of commands. */
+  /** The commands that were journaled instead of the original commands. */
   public final List<String> journal = new ArrayList<>();
 
   private final NaiveKeyspace keys = new NaiveKeyspace();
@@ -50,7 +50,7 @@ public final class CommandHarness implements Databases, Effects {
     return keys;
   }
 
-  /** Runs a command of words separated by single blanks; the reply, its line ends as blanks. */
+  /** Runs a space-separated command, and returns the reply with spaces for line endings. */
   public String run(String line) {
     return run(line.split(" ", -1));
   }
@@ -59,7 +59,7 @@ public final class CommandHarness implements Databases, Effects {
     return run(Arguments.of(words));
   }
 
-  /** As {@link #run(String)}, with arguments that are no words. */
+  /** Like {@link #run(String)}, but for arbitrary arguments. */
   public String run(Arguments arguments) {
     CommandSpec spec = table.find(arguments.array(), arguments.offset(0), arguments.length(0));
     if (spec != null && !spec.subcommands().isEmpty()) {

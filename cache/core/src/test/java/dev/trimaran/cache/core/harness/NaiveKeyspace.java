@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A keyspace that is right and simple, for tests of commands. Nothing expires in it. */
+/** A simple reference keyspace for command tests. Its keys never expire. */
 final class NaiveKeyspace implements Keyspace {
 
   private static final class Entry {

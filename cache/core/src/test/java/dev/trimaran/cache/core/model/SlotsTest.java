@@ -46,13 +46,13 @@ class SlotsTest {
   }
 
   @Test
-  void bytesCountWithoutASign() {
+  void hashesKeyBytesAsUnsigned() {
     assertThat(Slots.of(new byte[] {0, (byte) 0xff, (byte) 0x80}, 0, 3)).isEqualTo(4727);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, Slots.SHARDED})
-  void virtualNodesCoverEachSlotOnce(int vnodes) {
+  void shardsCoverEachSlotOnce(int vnodes) {
     Slots slots = new Slots(vnodes);
     int next = 0;
     for (int vnode = 0; vnode < vnodes; vnode++) {
@@ -66,7 +66,7 @@ class SlotsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {-1, 0, 3, 255, 512})
-  void otherCountsAreRefused(int vnodes) {
+  void rejectsInvalidShardCounts(int vnodes) {
     assertThatIllegalArgumentException().isThrownBy(() -> new Slots(vnodes));
   }
 }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The limit is kept strictly, and the right ones give way. */
+/** The store enforces its memory limit, and each policy evicts the expected keys. */
 class EvictionTest {
 
   private static final int MEGABYTE = 1 << 20;
@@ -21,7 +21,7 @@ class EvictionTest {
   @ParameterizedTest
   @EnumSource(value = Policy.class, names = "NOEVICTION", mode = EnumSource.Mode.EXCLUDE)
   @Tag("slow")
-  void theLimitIsNeverExceededOnceRoomWasMade(Policy policy) {
+  void memoryUseIsWithinTheLimitAfterEviction(Policy policy) {
     SeededRandomness dice = new SeededRandomness(7);
     Stores stores = stores(policy, 2 * MEGABYTE);
     for (int i = 0; i < 50_000; i++) {
@@ -41,7 +41,7 @@ class EvictionTest {
   @ParameterizedTest
   @EnumSource(value = Policy.class, names = "NOEVICTION", mode = EnumSource.Mode.EXCLUDE)
   @Tag("slow")
-  void aLowerLimitIsKeptAtOnce(Policy policy) {
+  void evictsDownToALoweredLimitInOneCall(Policy policy) {
     Stores stores = stores(policy, 0);
     for (int i = 0; i < 100_000; i++) {
       stores.set(i, 100, Stores.BEGIN + 1_000 + i);
@@ -54,7 +54,7 @@ class EvictionTest {
   }
 
   @Test
-  void withoutEvictionThereIsNoRoomUntilSomeIsGivenBack() {
+  void noevictionStaysFullUntilKeysAreDeleted() {
     Stores stores = stores(Policy.NOEVICTION, MEGABYTE);
     int count = 0;
     while (stores.store.makeRoom()) {
@@ -72,7 +72,7 @@ class EvictionTest {
   @EnumSource(
       value = Policy.class,
       names = {"VOLATILE_LRU", "VOLATILE_LFU", "VOLATILE_RANDOM", "VOLATILE_TTL"})
-  void onlyVolatileKeysGiveWayAndThenNone(Policy policy) {
+  void volatilePoliciesEvictOnlyKeysWithATtl(Policy policy) {
     Stores stores = stores(policy, 0);
     for (int i = 0; i < 50_000; i++) {
       stores.set(i, 20, i % 100 == 0 ? Stores.BEGIN + 1_000_000 + i : -1);
@@ -84,7 +84,7 @@ class EvictionTest {
   }
 
   @Test
-  void theSoonestToExpireGoesFirst() {
+  void volatileTtlEvictsTheKeysClosestToExpiry() {
     Stores stores = stores(Policy.VOLATILE_TTL, 0);
     SeededRandomness dice = new SeededRandomness(5);
     for (int i = 0; i < 50_000; i++) {
@@ -98,7 +98,7 @@ class EvictionTest {
 
   @Test
   @Tag("slow")
-  void whatIsUsedOftenOutlivesWhatIsReadOnce() {
+  void frequentlyReadKeysSurviveAFloodOfNewKeys() {
     for (Policy policy : new Policy[] {Policy.ALLKEYS_S3FIFO, Policy.ALLKEYS_LFU}) {
       Stores stores = stores(policy, 2 * MEGABYTE);
       for (int i = 0; i < 300_000; i++) {
@@ -118,7 +118,7 @@ class EvictionTest {
   }
 
   @Test
-  void allDatabasesGiveWay() {
+  void evictsFromDatabasesOtherThanTheFirst() {
     Stores stores = stores(Policy.ALLKEYS_S3FIFO, 0);
     for (int i = 0; i < 20_000; i++) {
       stores.set(i, 50);

@@ -7,13 +7,13 @@ import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Deadlines are kept to the millisecond, in order, whatever the clock does. */
+/** Keys expire with millisecond precision, even if the clock jumps. */
 class ExpiryTest {
 
   private static final long DAY = 86_400_000L;
 
   @Test
-  void aKeyLivesThroughItsDeadlineAndNoLonger() {
+  void aKeyExpiresOneMillisecondAfterItsExpiryTime() {
     Stores stores = new Stores(StoreConfig.defaults());
     stores.set(1, 8, Stores.BEGIN + 5);
     stores.store.now(Stores.BEGIN + 5);
@@ -26,10 +26,10 @@ class ExpiryTest {
     assertThat(stores.keys.size()).isZero();
   }
 
-  /** A tick each 10 ms; a million other volatile keys, which Redis needs minutes for. */
+  /** Ticks every 10 ms with a million volatile keys, for which Redis needs minutes. */
   @Test
   @Tag("slow")
-  void nobodyIsLateAmongAMillion() {
+  void aMillionKeysExpireAtMostTenMillisecondsLate() {
     SeededRandomness dice = new SeededRandomness(1);
     Stores stores = new Stores(StoreConfig.defaults());
     int count = 1_000_000;
@@ -50,7 +50,7 @@ class ExpiryTest {
   }
 
   @Test
-  void aLeapOfDaysIsWorkedOffInPortionsAndInOrder() {
+  void expiresKeysInBatchesAfterAForwardClockJump() {
     SeededRandomness dice = new SeededRandomness(2);
     Stores stores = new Stores(StoreConfig.defaults());
     for (int i = 0; i < 100_000; i++) {
@@ -66,7 +66,7 @@ class ExpiryTest {
   }
 
   @Test
-  void aClockThatGoesBackRevivesNobodyAndForgetsNobody() {
+  void aBackwardClockJumpNeitherRevivesKeysNorLosesTtls() {
     Stores stores = new Stores(StoreConfig.defaults());
     stores.set(1, 8, Stores.BEGIN + 1_000);
     stores.set(2, 8, Stores.BEGIN + 10_000);
@@ -83,9 +83,9 @@ class ExpiryTest {
     assertThat(stores.store.expire(10)).isEqualTo(1);
   }
 
-  /** Long and short deadlines in turn on the same key: nothing piles up. */
+  /** Alternates long and short TTLs on one key, which must not accumulate timers. */
   @Test
-  void changingDeadlinesCostsNoMemory() {
+  void repeatedTtlChangesDoNotIncreaseMemoryUse() {
     Stores stores = new Stores(StoreConfig.defaults());
     stores.set(1, 8);
     long before = 0;
@@ -102,7 +102,7 @@ class ExpiryTest {
   }
 
   @Test
-  void theMeanTimeToLiveIsTold() {
+  void reportsTheAverageTtl() {
     Stores stores = new Stores(StoreConfig.defaults());
     assertThat(stores.keys.averageTtlMs()).isZero();
     stores.set(1, 8, Stores.BEGIN + 100_000);

@@ -3,7 +3,7 @@ package dev.trimaran.cache.core.store;
 import dev.trimaran.cache.core.model.ValueType;
 import dev.trimaran.cache.core.store.keyspace.CollectionValue;
 
-/** A collection that is only a weight. */
+/** A collection that has a memory size but no content. */
 final class FakeCollection implements CollectionValue {
 
   private long bytes;

@@ -25,9 +25,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The policies on traces that Caffeine's simulator brings along, each beside an exact LRU of as
- * many entries as the store held in the mean, and beside the simulator's S3-FIFO and W-TinyLFU. The
- * least hit percentages that are asked for are a point or so below what is measured.
+ * Runs the eviction policies on the traces of Caffeine's simulator. Each is compared with an exact
+ * LRU whose capacity is the store's mean entry count, and with the simulator's S3-FIFO and
+ * W-TinyLFU. The required hit ratios are about one percentage point below the measured ratios.
  */
 @Tag("slow")
 class HitRatioTest {
@@ -46,7 +46,8 @@ class HitRatioTest {
     "lirs/loop.trace.gz, 1000, 30, 32, 2",
     "corda/trace_vaultservice_large.gz, 2048, -2, 1, 2"
   })
-  void hitsBesideOthers(String name, int entries, int moreThanLru, int slabsCost, int samplingCosts)
+  void hitRatiosAreCompetitiveWithReferencePolicies(
+      String name, int entries, int moreThanLru, int slabsCost, int samplingCosts)
       throws IOException {
     long[] whole = name.startsWith("corda") ? longs(name) : lines(name);
     long[] trace = Arrays.copyOf(whole, Math.min(whole.length, MAX_REQUESTS));
@@ -78,7 +79,7 @@ class HitRatioTest {
     System.out.println(line);
   }
 
-  /** Hit percentage, and how many entries there were in the mean. */
+  /** Returns the hit percentage and the mean number of entries. */
   private static double[] run(Policy policy, long[] trace, int entries) {
     long bytes = (long) entries * (VALUE + 10 + 34) + 3 * 16_384 + 4_096;
     StoreConfig config = StoreConfig.defaults().withPolicy(policy).withMaxBytes(bytes);

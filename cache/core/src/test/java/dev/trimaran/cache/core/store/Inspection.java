@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
 
-/** Looks at a store from the inside: what is kept as it changes must equal what is counted. */
+/** Checks that a store's incrementally maintained counters match a full recount. */
 final class Inspection {
 
   private Inspection() {}

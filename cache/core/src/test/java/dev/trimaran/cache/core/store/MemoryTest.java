@@ -6,7 +6,7 @@ import dev.trimaran.base.random.SeededRandomness;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What an entry costs, by the ledger, which the property test holds against a recount. */
+/** Memory per entry, according to the store's accounting, which the property test verifies. */
 @Tag("slow")
 class MemoryTest {
 
@@ -17,9 +17,9 @@ class MemoryTest {
     return (double) stores.store.usedBytes() / stores.keys.size() - payload;
   }
 
-  /** At each size while it grows, not only where the index happens to be full. */
+  /** Measures at many sizes during growth, not only when the index happens to be full. */
   @Test
-  void anEntryCostsAtMostFortyBytesBesideItsPayload() {
+  void theOverheadPerEntryIsUnder36Bytes() {
     Stores stores = new Stores(StoreConfig.defaults());
     for (int i = 1; i <= COUNT; i++) {
       stores.set(i, 32);
@@ -30,7 +30,7 @@ class MemoryTest {
   }
 
   @Test
-  void aDeadlineCostsLessThanAByteMore() {
+  void theOverheadPerEntryWithATtlIsUnder36Bytes() {
     SeededRandomness dice = new SeededRandomness(1);
     Stores stores = new Stores(StoreConfig.defaults());
     for (int i = 0; i < COUNT; i++) {
@@ -39,9 +39,9 @@ class MemoryTest {
     assertThat(overhead(stores, PAYLOAD)).isLessThan(36);
   }
 
-  /** Values of all lengths up to 63 replace one another, so that slabs become half dead. */
+  /** Overwrites values with lengths of up to 63 bytes, which fragments the slabs. */
   @Test
-  void theSlackOfASteadyStateIsIncluded() {
+  void theOverheadPerEntryStaysUnder41BytesAfterOverwrites() {
     SeededRandomness dice = new SeededRandomness(2);
     Stores stores = new Stores(StoreConfig.defaults());
     int count = COUNT / 4;
@@ -54,7 +54,7 @@ class MemoryTest {
   }
 
   @Test
-  void anEmptyDatabaseIsSmallAndAnEmptiedOneGivesBack() {
+  void aNewDatabaseIsSmallAndAnEmptiedDatabaseReleasesMemory() {
     Stores stores = new Stores(StoreConfig.defaults());
     assertThat(stores.store.usedBytes()).isLessThan(2_000);
     for (int i = 0; i < COUNT / 4; i++) {
@@ -74,9 +74,9 @@ class MemoryTest {
     Inspection.check(stores.store);
   }
 
-  /** Nine of ten are removed at random: the tenth does not keep the memory of all. */
+  /** Removes about 90% of the keys at random. The remaining keys must not pin all slabs. */
   @Test
-  void halfDeadSlabsAreCleaned() {
+  void fragmentedSlabsAreCompacted() {
     SeededRandomness dice = new SeededRandomness(3);
     Stores stores = new Stores(StoreConfig.defaults());
     int count = COUNT / 4;

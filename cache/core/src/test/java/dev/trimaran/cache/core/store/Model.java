@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The expected contents of a store, in maps; it listens to what the store removes by itself. */
+/** The expected contents of a store, in maps. It listens for the store's expiries and evictions. */
 final class Model implements StoreListener {
 
   /** A value: a string or a collection. */
@@ -28,7 +28,7 @@ final class Model implements StoreListener {
 
   final List<Map<String, Held>> databases = new ArrayList<>();
 
-  /** Keys of database 0 that have been there since a scan began. */
+  /** Keys of database 0 that have existed since the current scan began. */
   Set<String> steady = new HashSet<>();
 
   long now;
@@ -54,7 +54,7 @@ final class Model implements StoreListener {
     return held.deadline >= 0 && now > held.deadline;
   }
 
-  /** What is there and has not expired. */
+  /** Returns the contents that have not expired. */
   @Nullable Held get(int database, String key) {
     Held held = databases.get(database).get(key);
     return held == null || isExpired(held) ? null : held;

@@ -12,7 +12,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
 
-/** A store and a model of it that meet the same random fate, compared at each step. */
+/** Applies the same random operations to a store and its model, and compares them at each step. */
 final class RandomStoreRun {
 
   private static final int DATABASES = 3;
@@ -50,7 +50,7 @@ final class RandomStoreRun {
   }
 
   private void now(long now) {
-    if (now < model.now) { // what a scan did not meet since it had expired may live again
+    if (now < model.now) { // a key that a scan skipped as expired may be live again
       model.steady.removeIf(key -> model.get(0, key) == null);
     }
     model.now = now;
@@ -340,7 +340,7 @@ final class RandomStoreRun {
     model.databases.set(other, kept);
   }
 
-  /** Many keys at once, and their removal in other numbers: the index grows and shrinks. */
+  /** Adds and removes keys in batches of different sizes, so that the index grows and shrinks. */
   private void flood(Keyspace space) {
     int count = dice.nextInt(3 * keys);
     for (int i = 0; i < count; i++) {
@@ -352,7 +352,7 @@ final class RandomStoreRun {
     }
   }
 
-  /** Everything is compared, from the outside and from the inside. */
+  /** Compares all contents with the model, and checks the store's internal state. */
   void checkAll() {
     Inspection.check(store);
     for (int i = 0; i < DATABASES; i++) {

@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Redis's guarantee for SCAN: what is there from the first call to the last is visited. */
+/** Redis's guarantee for SCAN: it returns every key that exists throughout the scan. */
 class ScanTest {
 
   private static Map<Long, Integer> step(Stores stores, Map<Long, Integer> seen, long[] cursor) {
@@ -24,7 +24,7 @@ class ScanTest {
   }
 
   @Test
-  void aScanOfWhatDoesNotChangeMeetsEachEntryOnce() {
+  void aScanOfAnUnchangedStoreReturnsEachKeyOnce() {
     Stores stores = new Stores(StoreConfig.defaults());
     for (int i = 0; i < 20_000; i++) {
       stores.set(i, 8);
@@ -42,7 +42,7 @@ class ScanTest {
   }
 
   @Test
-  void growthAndShrinkMeanwhileHideNothing() {
+  void aScanDoesNotMissKeysWhileTheStoreGrowsOrShrinks() {
     for (int growth : new int[] {100_000, -100_000}) {
       Stores stores = new Stores(StoreConfig.defaults());
       int others = 120_000;
@@ -73,7 +73,7 @@ class ScanTest {
   }
 
   @Test
-  void anyCursorIsACursor() {
+  void aScanTerminatesFromAnArbitraryCursor() {
     Stores stores = new Stores(StoreConfig.defaults());
     for (int i = 0; i < 5_000; i++) {
       stores.set(i, 8);
@@ -87,7 +87,7 @@ class ScanTest {
   }
 
   @Test
-  void whatHasExpiredIsNotMet() {
+  void aScanSkipsExpiredKeys() {
     Stores stores = new Stores(StoreConfig.defaults());
     for (int i = 0; i < 1_000; i++) {
       stores.set(i, 8, Stores.BEGIN + i);

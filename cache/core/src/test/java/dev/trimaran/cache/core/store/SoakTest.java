@@ -6,7 +6,7 @@ import dev.trimaran.base.random.SeededRandomness;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A day in virtual time: writes, reads, expiry and eviction; nothing grows that should not. */
+/** Checks for leaks during a day of writes, reads, expiry and eviction in virtual time. */
 @Tag("slow")
 class SoakTest {
 
@@ -14,7 +14,7 @@ class SoakTest {
   private static final int LIMIT = 8 << 20;
 
   @Test
-  void aDayLeavesNothingBehind() {
+  void aSimulatedDayOfLoadDoesNotLeakMemory() {
     SeededRandomness dice = new SeededRandomness(11);
     Stores stores = new Stores(StoreConfig.defaults().withMaxBytes(LIMIT));
     long max = 0;

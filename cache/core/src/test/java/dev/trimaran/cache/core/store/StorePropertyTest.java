@@ -55,17 +55,17 @@ class StorePropertyTest {
 
   @Test
   @Tag("slow")
-  void aStoreIsAMap() {
+  void randomOperationsMatchAMapModel() {
     live(RandomStoreRun.config(), 2_000, SEEDS);
   }
 
   @Test
-  void aSmallStoreIsAMap() {
+  void aSmallStoreMatchesAMapModel() {
     live(RandomStoreRun.config(), 20, SEEDS / 2);
   }
 
   @Test
-  void aStoreOfManyVirtualNodesIsAMap() {
+  void aShardedStoreMatchesAMapModel() {
     live(
         RandomStoreRun.config().withSharing(new StoreConfig.Sharing(new Slots(Slots.SHARDED), 7)),
         500,
@@ -75,7 +75,7 @@ class StorePropertyTest {
   @ParameterizedTest
   @EnumSource(Policy.class)
   @Tag("slow")
-  void aStoreWithALimitIsAMapThatForgets(Policy policy) {
+  void aStoreWithAMemoryLimitMatchesAMapModelExceptForEvictions(Policy policy) {
     live(RandomStoreRun.config().withMaxBytes(1 << 20).withPolicy(policy), 2_000, 1);
   }
 }

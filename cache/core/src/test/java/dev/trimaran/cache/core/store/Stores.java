@@ -7,7 +7,7 @@ import dev.trimaran.cache.core.store.keyspace.StoreListener;
 import dev.trimaran.cache.core.store.keyspace.StringValue;
 import java.nio.ByteBuffer;
 
-/** A store with keys that are numbers, for tests that need many. */
+/** A store with numbered keys, for tests that need many keys. */
 final class Stores implements StoreListener {
 
   static final long BEGIN = 1_700_000_000_000L;
@@ -60,7 +60,7 @@ final class Stores implements StoreListener {
     return place != Keyspace.ABSENT;
   }
 
-  /** Counts by visiting all. */
+  /** Counts the keys with a full scan. */
   long count() {
     long[] count = new long[1];
     long cursor = 0;

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Bits, beside what Redis 7.0 answers. */
+/** Compares the bitmap commands with the replies of Redis 7.0. */
 final class BitmapCommandsTest {
 
   private final CommandHarness redis = new CommandHarness();
@@ -24,7 +24,7 @@ final class BitmapCommandsTest {
   }
 
   @Test
-  void aBitIsSetAndToldAndTheStringGrows() {
+  void setbitReturnsTheOldBitAndExtendsTheString() {
     assertEquals(":0", redis.run("SETBIT k 9 1"));
     assertEquals(":1", redis.run("SETBIT k 9 0"));
     assertEquals(":2", redis.run("STRLEN k"));
@@ -34,7 +34,7 @@ final class BitmapCommandsTest {
   }
 
   @Test
-  void whatIsAlreadySoIsNoChange() {
+  void settingABitToItsCurrentValueEmitsNoEvent() {
     redis.run("SETBIT k 9 1");
     redis.events.clear();
     assertEquals(":1", redis.run("SETBIT k 9 1"));
@@ -63,7 +63,7 @@ final class BitmapCommandsTest {
         "BITFIELD s GET u8 #536870911|*1 :0",
         "BITFIELD s GET u8 #536870912|-ERR bit offset is not an integer or out of range",
       })
-  void refusals(String command, String reply) {
+  void rejectsInvalidArguments(String command, String reply) {
     redis.run("SET s foobar");
     assertEquals(reply, redis.run(command));
   }
@@ -89,7 +89,7 @@ final class BitmapCommandsTest {
     "BITPOS ones 0 0 -1,:-1",
     "BITPOS ones 0 9,:-1",
   })
-  void countsAndFinds(String command, String reply) {
+  void bitcountCountsBitsAndBitposFindsThem(String command, String reply) {
     redis.run("SET s foobar");
     redis.run("SETBIT ones 0 1");
     for (int i = 1; i < 24; i++) {
@@ -99,7 +99,7 @@ final class BitmapCommandsTest {
   }
 
   @Test
-  void stringsAreCombined() {
+  void bitopCombinesStrings() {
     redis.run("SET a foobarfoobar");
     redis.run("SET b abcdefgh");
     assertEquals(":12", redis.run("BITOP AND d a b"));
@@ -116,7 +116,7 @@ final class BitmapCommandsTest {
   }
 
   @Test
-  void integersWithinAString() {
+  void bitfieldReadsAndWritesIntegersWithinAString() {
     assertEquals("*2 :1 :0", redis.run("BITFIELD k INCRBY i5 100 1 GET u4 0"));
     assertEquals("*1 :0", redis.run("BITFIELD k SET i8 #0 -128"));
     assertEquals(

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Words of bits beside an array of single ones, and overflow beside whole numbers. */
+/** Compares bit operations with a boolean array, and overflow detection with BigInteger. */
 final class BitsPropertyTest {
 
   static LongStream seeds() {
@@ -22,7 +22,7 @@ final class BitsPropertyTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Tag("seeded")
-  void countFindReadAndWriteAreThoseOfSingleBits(long seed) {
+  void countFindReadAndWriteMatchABooleanArray(long seed) {
     SeededRandomness random = new SeededRandomness(seed);
     for (int round = 0; round < 2000; round++) {
       int bytes = 1 + random.nextInt(60);
@@ -92,7 +92,7 @@ final class BitsPropertyTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Tag("seeded")
-  void overflowIsThatOfWholeNumbers(long seed) {
+  void overflowDetectionMatchesBigInteger(long seed) {
     SeededRandomness random = new SeededRandomness(seed);
     for (int round = 0; round < 20_000; round++) {
       boolean signed = random.nextInt(2) == 0;

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Payloads that a Redis 7.0.15 has made are read; what is written here is read back. */
+/** Restores payloads dumped by Redis 7.0.15 and by this implementation. */
 class DumpCommandsTest {
 
   private static final String STRING = "000568656c6c6f0a006372df766534200a";
@@ -68,19 +68,19 @@ class DumpCommandsTest {
     "00c139300a009d94ea2793fc08b9, 12345",
     STRING + ", hello",
   })
-  void strings(String payload, String value) {
+  void restoresStrings(String payload, String value) {
     assertThat(restore("0", payload)).isEqualTo("+OK");
     assertThat(string("k")).isEqualTo(value);
   }
 
   @Test
-  void aCompressedString() {
+  void restoresACompressedString() {
     assertThat(restore("0", "00c30940c8016161e0bb000161610a001f99f72e01b20de3")).isEqualTo("+OK");
     assertThat(string("k")).isEqualTo("a".repeat(200));
   }
 
   @Test
-  void setsOfIntegersAndOfWords() {
+  void restoresSetsOfIntegersAndOfStrings() {
     restore("0", "0b140400000003000000fbffffff01000000e09304000a00775a498129535749");
     assertThat(redis.run("SMEMBERS k")).isEqualTo("*3 $2 -5 $1 1 $6 300000");
     restore("0", "0202016201610a0075d99d835ef85f65", "REPLACE");
@@ -88,7 +88,7 @@ class DumpCommandsTest {
   }
 
   @Test
-  void hashesInAListpackAndInPlainForm() {
+  void restoresHashesInListpackAndPlainEncodings() {
     restore(
         "0",
         "102e2e0000000a00816602817602816e02f4351cdcdf0200000009816d02dffd02817402cbb802817502"
@@ -100,13 +100,13 @@ class DumpCommandsTest {
   }
 
   @Test
-  void lists() {
+  void restoresLists() {
     restore("0", "12010218180000000500816102010182626203df3802f270110104ff0a00c5c248d5d4109a99");
     assertThat(redis.run("LRANGE k 0 -1")).isEqualTo("*5 $1 a $1 1 $2 bb $4 -200 $5 70000");
   }
 
   @Test
-  void sortedSetsInAListpackAndInPlainForm() {
+  void restoresSortedSetsInListpackAndPlainEncodings() {
     restore(
         "0", "111d1d0000000600816302842d696e660581610283312e35048162020201ff0a0017dce91ab8436c89");
     assertThat(redis.run("ZRANGE k 0 -1 WITHSCORES"))
@@ -122,7 +122,7 @@ class DumpCommandsTest {
     "HSET own f v g w, HGETALL own",
     "SADD own 1 2 300000, SMEMBERS own",
   })
-  void whatIsWrittenHereIsReadBack(String write, String read) {
+  void valuesRoundTripThroughDumpAndRestore(String write, String read) {
     redis.run(write);
     String before = redis.run(read);
     redis.run("DUMP own");
@@ -132,7 +132,7 @@ class DumpCommandsTest {
   }
 
   @Test
-  void deadlinesOfFieldsAreKept() {
+  void dumpAndRestorePreserveFieldExpiryTimes() {
     redis.run("HSET own f v g w h x");
     redis.run("HPEXPIREAT own 1100000 FIELDS 1 f");
     redis.run("HPEXPIREAT own 70000000000000 FIELDS 1 g");
@@ -144,7 +144,7 @@ class DumpCommandsTest {
   }
 
   @Test
-  void refusals() {
+  void restoreRejectsInvalidArgumentsAndExistingKeys() {
     assertThat(restore("0", STRING, "WHAT")).isEqualTo("-ERR syntax error");
     assertThat(restore("x", STRING)).startsWith("-ERR value is not an integer");
     assertThat(restore("-1", STRING)).isEqualTo("-ERR Invalid TTL value, must be >= 0");
@@ -158,7 +158,7 @@ class DumpCommandsTest {
   }
 
   @Test
-  void deadlinesRelativeAndAbsolute() {
+  void restoreAcceptsATtlOrAnAbsoluteExpiryTime() {
     restore("500", STRING);
     assertThat(redis.run("PTTL k")).isEqualTo(":500");
     restore("1000700", STRING, "REPLACE", "ABSTTL");
@@ -168,7 +168,7 @@ class DumpCommandsTest {
   }
 
   @Test
-  void anyCutPayloadIsRefused() {
+  void rejectsEveryTruncatedPayload() {
     byte[] whole = HexFormat.of().parseHex("0202016201610a0075d99d835ef85f65");
     for (int length = 0; length < whole.length; length++) {
       assertThat(restore("k", "0", java.util.Arrays.copyOf(whole, length))).startsWith("-ERR");

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Deadlines of fields, as Redis 7.4 has them. */
+/** Hash field expiry, as in Redis 7.4. */
 class FieldExpiryTest {
 
   private static final long NOW_MS = 1_000_000;
@@ -58,7 +58,7 @@ class FieldExpiryTest {
           HTTL h FIELDS 0 a|-ERR Number of fields must be a positive integer
           HPERSIST h FIELDS 3 a b x|*3 :1 :-1 :-2
           """)
-  void answers(String command, String reply) {
+  void fieldExpiryCommandsReturnTheExpectedReplies(String command, String reply) {
     assertThat(redis.run(command)).isEqualTo(reply);
   }
 
@@ -78,7 +78,7 @@ class FieldExpiryTest {
           HSCAN h 0|*2 $1 0 *4 $1 b $1 2 $1 c $1 3
           HRANDFIELD h 5|*2 $1 b $1 c
           """)
-  void whatHasExpiredIsMetByNoCommand(String command, String reply) {
+  void commandsDoNotSeeExpiredFields(String command, String reply) {
     redis.now(NOW_MS + 1500);
     assertThat(redis.run(command)).isEqualTo(reply);
     assertThat(redis.events.getFirst()).isEqualTo("hexpired h");
@@ -86,7 +86,7 @@ class FieldExpiryTest {
   }
 
   @Test
-  void aNewValueHasNoDeadlineButACountKeepsIt() {
+  void hsetClearsAFieldTtlButHincrbyKeepsIt() {
     redis.run("HPEXPIRE h 1500 FIELDS 1 b");
     redis.run("HSET h a 7");
     redis.run("HINCRBY h b 1");
@@ -94,7 +94,7 @@ class FieldExpiryTest {
   }
 
   @Test
-  void aFloatCountIsJournalledWithTheDeadlineItKeeps() {
+  void hincrbyfloatKeepsAndJournalsTheFieldExpiryTime() {
     redis.run("HINCRBYFLOAT h a 0.5");
     redis.run("HINCRBYFLOAT h b 0.5");
     assertThat(redis.run("HPTTL h FIELDS 2 a b")).isEqualTo("*2 :1500 :-1");
@@ -103,7 +103,7 @@ class FieldExpiryTest {
   }
 
   @Test
-  void expiresAsTimePasses() {
+  void thePeriodicTaskRemovesExpiredFields() {
     PeriodicTask expiry = redis.table().periodicTasks().getFirst();
     assertThat(expiry.nextDeadline()).isEqualTo(NOW_MS + 1500);
     redis.run("HPEXPIRE h 2000 FIELDS 2 b c");
@@ -122,14 +122,14 @@ class FieldExpiryTest {
   }
 
   @Test
-  void journalsADeadlineThatHasPassedAsARemoval() {
+  void journalsAnExpiryTimeInThePastAsHdel() {
     redis.run("HEXPIRE h 0 FIELDS 3 a b c");
     assertThat(redis.journal).containsExactly("HDEL h a b c");
     assertThat(redis.events).containsExactly("hdel h", "del h");
   }
 
   @Test
-  void isToldByItsEncoding() {
+  void aHashWithFieldTtlsHasTheListpackexEncoding() {
     long place = redis.call().find(1, dev.trimaran.cache.core.store.keyspace.Access.PEEK);
     assertThat(redis.keys().collection(place).encoding()).isEqualTo("listpackex");
   }

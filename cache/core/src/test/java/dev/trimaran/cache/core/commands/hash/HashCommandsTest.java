@@ -69,12 +69,12 @@ class HashCommandsTest {
           HRANDFIELD h 9 WITHVALUES|*6 $3 one $1 1 $3 two $1 2 $4 word $3 abc
           HRANDFIELD h 9 WITHSCORES|-ERR syntax error
           """)
-  void answers(String command, String reply) {
+  void hashCommandsReturnTheExpectedReplies(String command, String reply) {
     assertThat(redis.run(command)).isEqualTo(reply);
   }
 
   @Test
-  void tellsMapsInResp3() {
+  void returnsMapsInResp3() {
     redis.resp3();
     assertThat(redis.run("HGETALL h")).startsWith("%3 $3 one");
     assertThat(redis.run("HRANDFIELD h 3 WITHVALUES")).startsWith("*3 *2 $3 one $1 1 *2");
@@ -82,7 +82,7 @@ class HashCommandsTest {
   }
 
   @Test
-  void tellsEvents() {
+  void hashWritesEmitKeyspaceEvents() {
     redis.run("HSET new a 1 b 2");
     redis.run("HDEL new a b");
     redis.run("HDEL new a");
@@ -92,13 +92,13 @@ class HashCommandsTest {
   }
 
   @Test
-  void journalsTheResultOfAFloat() {
+  void journalsHincrbyfloatAsHsetOfTheResult() {
     redis.run("HINCRBYFLOAT h one 0.25");
     assertThat(redis.journal).containsExactly("HSET h one 1.25");
   }
 
   @Test
-  void drawsWithRepetition() {
+  void hrandfieldCanRepeatFields() {
     assertThat(redis.run("HRANDFIELD h -20")).startsWith("*20 ");
     assertThat(redis.run("HRANDFIELD h -5 WITHVALUES")).startsWith("*10 ");
   }

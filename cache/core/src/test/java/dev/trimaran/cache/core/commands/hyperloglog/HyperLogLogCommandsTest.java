@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** HyperLogLogs, beside what Redis 7.0 answers. */
+/** Compares the HyperLogLog commands with the replies of Redis 7.0. */
 final class HyperLogLogCommandsTest {
 
   private final CommandHarness redis = new CommandHarness();
@@ -35,7 +35,7 @@ final class HyperLogLogCommandsTest {
   }
 
   @Test
-  void anEmptyOneIsMadeAndIsRedissOwnBytes() {
+  void pfaddWithoutElementsCreatesAnEmptyValueInRedisFormat() {
     assertEquals(":1", redis.run("PFADD h"));
     redis.run("GET h");
     byte[] bytes = redis.bulk();
@@ -46,7 +46,7 @@ final class HyperLogLogCommandsTest {
   }
 
   @Test
-  void manyElementsAreEstimatedAndMadeDense() {
+  void estimatesALargeCardinalityInTheDenseEncoding() {
     for (int i = 0; i < 50_000; i += 10) {
       StringBuilder request = new StringBuilder("PFADD h");
       for (int j = i; j < i + 10; j++) {
@@ -61,7 +61,7 @@ final class HyperLogLogCommandsTest {
   }
 
   @Test
-  void sparseAndDenseSayTheSame() {
+  void sparseAndDenseEncodingsHaveTheSameCountAndRegisters() {
     limits.sparseHyperLogLogBytes(0);
     for (int i = 0; i < 300; i++) {
       redis.run("PFADD dense e" + i);
@@ -78,7 +78,7 @@ final class HyperLogLogCommandsTest {
   }
 
   @Test
-  void severalAreCountedTogetherAndMerged() {
+  void pfcountAndPfmergeCombineSeveralKeys() {
     redis.run("PFADD a 1 2 3");
     redis.run("PFADD b 3 4");
     assertEquals(":4", redis.run("PFCOUNT a b missing"));
@@ -92,7 +92,7 @@ final class HyperLogLogCommandsTest {
   }
 
   @Test
-  void whatIsNoneIsRefused() {
+  void rejectsAStringThatIsNotAHyperLogLog() {
     redis.run("SET s hello");
     String refusal = "-WRONGTYPE Key is not a valid HyperLogLog string value.";
     assertEquals(refusal, redis.run("PFADD s a"));
@@ -103,7 +103,7 @@ final class HyperLogLogCommandsTest {
   }
 
   @Test
-  void damagedOnesAreRefusedAndHarmNothing() {
+  void detectsCorruptValuesWithoutAffectingOtherKeys() {
     SeededRandomness random = new SeededRandomness(11);
     for (int i = 0; i < 40; i++) {
       redis.run("PFADD h e" + i);

@@ -81,12 +81,12 @@ class KeysCommandsTest {
           SCAN 0 TYPE string|*2 $1 0 *0
           SCAN 0 MATCH l* TYPE HASH|*2 $1 0 *1 $4 late
           """)
-  void replies(String command, String reply) {
+  void keyCommandsReturnTheExpectedReplies(String command, String reply) {
     assertThat(redis.run(command)).isEqualTo(reply);
   }
 
   @Test
-  void aDeadlineThatHasPassedRemovesTheKey() {
+  void anExpiryTimeInThePastDeletesTheKey() {
     assertThat(redis.run("EXPIRE h -1")).isEqualTo(":1");
     assertThat(redis.run("EXISTS h")).isEqualTo(":0");
     assertThat(redis.events).containsExactly("del h");
@@ -94,14 +94,14 @@ class KeysCommandsTest {
   }
 
   @Test
-  void aRelativeDeadlineIsJournalledAsATime() {
+  void journalsATtlAsAnAbsoluteExpiryTime() {
     redis.run("EXPIRE h 100");
     assertThat(redis.events).containsExactly("expire h");
     assertThat(redis.journal).containsExactly("PEXPIREAT h 1100000");
   }
 
   @Test
-  void aRenamedKeyTakesItsDeadlineAlongAndTheOldTargetGivesWay() {
+  void renameKeepsTheTtlAndOverwritesTheDestination() {
     assertThat(redis.run("RENAME late h")).isEqualTo("+OK");
     assertThat(redis.run("PTTL h")).isEqualTo(":1499");
     assertThat(redis.run("EXISTS late")).isEqualTo(":0");
@@ -109,7 +109,7 @@ class KeysCommandsTest {
   }
 
   @Test
-  void aCopyTakesTheDeadlineAlongAndLivesByItself() {
+  void copyCreatesAnIndependentValueWithTheSameTtl() {
     redis.run("COPY late copy");
     redis.run("HSET copy one 2");
     assertThat(redis.run("HGET late one")).isEqualTo("$1 1");

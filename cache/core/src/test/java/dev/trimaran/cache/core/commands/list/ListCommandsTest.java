@@ -83,26 +83,26 @@ class ListCommandsTest {
           BLPOP l -1|-ERR timeout is negative
           BLMPOP 0 1 l RIGHT|*2 $1 l *1 $1 d
           """)
-  void replies(String command, String reply) {
+  void listCommandsReturnTheExpectedReplies(String command, String reply) {
     assertThat(redis.run(command)).isEqualTo(reply);
   }
 
   @Test
-  void anEmptiedListGoes() {
+  void poppingTheLastElementDeletesTheKey() {
     redis.run("LPOP one");
     assertThat(redis.events).containsExactly("lpop one", "del one");
     assertThat(redis.run("LLEN one")).isEqualTo(":0");
   }
 
   @Test
-  void aMoveTellsBothKeys() {
+  void lmoveEmitsEventsForBothKeys() {
     redis.run("LMOVE one l LEFT LEFT");
     assertThat(redis.events).containsExactly("lpush l", "lpop one", "del one");
     assertThat(redis.run("LINDEX l 0")).isEqualTo("$1 x");
   }
 
   @Test
-  void waitingCommandsAreJournalledAsWhatTheyTook() {
+  void journalsBlockingPopsAsNonBlockingPops() {
     redis.run("BLPOP l 0");
     redis.run("BLMPOP 0 1 l RIGHT COUNT 9");
     assertThat(redis.journal).containsExactly("LPOP l", "RPOP l 4");

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Random steps on a list and on the plainest list there is give the same elements. */
+/** Applies the same random operations to a list value and a reference list, and compares them. */
 class ListValuePropertyTest {
 
   private static final int STEPS = 40_000;
@@ -30,7 +30,7 @@ class ListValuePropertyTest {
   @MethodSource("seeds")
   @Tag("seeded")
   @Tag("slow")
-  void sameElements(long seed) {
+  void randomOperationsMatchAReferenceList(long seed) {
     SeededRandomness random = new SeededRandomness(seed);
     int longest = seed % 5 == 1 ? 20 : 3000;
     for (int step = 0; step < STEPS; step++) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class ExpiryLagHistogramTest {
 
   @Test
-  void nothingHasNoLag() {
+  void reportsZeroForNoSamplesOrANegativeLag() {
     ExpiryLagHistogram lags = new ExpiryLagHistogram();
     assertThat(lags.percentile(99)).isZero();
     assertThat(lags.maxLag()).isZero();
@@ -20,7 +20,7 @@ class ExpiryLagHistogramTest {
   }
 
   @Test
-  void smallOnesAreExact() {
+  void smallLagsAndTheMaximumAreExact() {
     ExpiryLagHistogram lags = new ExpiryLagHistogram();
     for (int i = 0; i < 10; i++) {
       lags.add(i);
@@ -36,7 +36,7 @@ class ExpiryLagHistogramTest {
 
   @Test
   @Tag("seeded")
-  void percentilesAreNoMoreThanAnEighthAboveTheTruth() {
+  void overestimatesPercentilesByAtMostAnEighth() {
     Seeds.forEach(
         1,
         seed -> {

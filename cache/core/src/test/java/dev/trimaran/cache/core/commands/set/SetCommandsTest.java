@@ -76,18 +76,18 @@ class SetCommandsTest {
           SINTERCARD 3 s t|-ERR Number of keys can't be greater than number of args
           SINTERCARD 1 s t|-ERR syntax error
           """)
-  void answers(String command, String reply) {
+  void setCommandsReturnTheExpectedReplies(String command, String reply) {
     assertThat(redis.run(command)).isEqualTo(reply);
   }
 
   @ParameterizedTest
   @CsvSource({"SADD hash a", "SMOVE s hash a", "SINTER none hash", "SPOP hash", "SMOVE hash s a"})
-  void refusesOtherTypes(String command) {
+  void rejectsKeysOfTheWrongType(String command) {
     assertThat(redis.run(command)).isEqualTo(WRONG_TYPE);
   }
 
   @Test
-  void tellsEvents() {
+  void setWritesEmitKeyspaceEvents() {
     redis.run("SADD new a");
     redis.run("SMOVE new s a");
     redis.run("SMOVE s t a");
@@ -108,7 +108,7 @@ class SetCommandsTest {
   }
 
   @Test
-  void journalsWhatChanceHasChosen() {
+  void journalsSpopAsARemovalOfTheChosenMembers() {
     redis.run("SADD one x");
     redis.run("SPOP one");
     redis.run("SPOP n 3");
@@ -120,7 +120,7 @@ class SetCommandsTest {
   }
 
   @Test
-  void drawsEachMemberOnce() {
+  void srandmemberAndSpopReturnTheRequestedNumberOfMembers() {
     for (int i = 0; i < 1000; i++) {
       redis.run("SADD big member" + i);
     }
@@ -131,7 +131,7 @@ class SetCommandsTest {
   }
 
   @Test
-  void tellsSetsInResp3() {
+  void returnsSetsInResp3() {
     redis.resp3();
     assertThat(redis.run("SMEMBERS n")).isEqualTo("~3 $1 1 $1 2 $1 3");
     assertThat(redis.run("SINTER s none")).isEqualTo("~0");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A set behaves as a set does, in each of its encodings. */
+/** Compares a set value with a reference set, in each encoding. */
 class SetValuePropertyTest {
 
   private final View member = new View();
@@ -75,7 +75,7 @@ class SetValuePropertyTest {
   }
 
   @Test
-  void aWordAmongIntegersMakesAllStrings() {
+  void aNonIntegerMemberConvertsAnIntsetToAHashtable() {
     SetValue set = new SetValue(1);
     set.add(member.ofInteger(Long.MIN_VALUE), new ValueLimits());
     set.add(member.of(new byte[] {'0', '1'}), new ValueLimits());

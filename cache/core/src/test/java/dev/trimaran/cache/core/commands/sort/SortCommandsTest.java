@@ -60,7 +60,7 @@ class SortCommandsTest {
           SORT_RO l STORE to|-ERR syntax error
           SORT s BY none STORE to|:2
           """)
-  void replies(String command, String reply) {
+  void sortReturnsTheExpectedReplies(String command, String reply) {
     assertThat(redis.run(command)).isEqualTo(reply);
   }
 }

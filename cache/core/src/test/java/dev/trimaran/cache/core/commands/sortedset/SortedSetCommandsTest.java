@@ -67,7 +67,7 @@ class SortedSetCommandsTest {
           ZREVRANK z a|:2
           ZRANK z x|$-1
           """)
-  void answers(String command, String reply) {
+  void sortedSetCommandsReturnTheExpectedReplies(String command, String reply) {
     assertThat(redis.run(command)).isEqualTo(reply);
   }
 
@@ -127,7 +127,7 @@ class SortedSetCommandsTest {
           ZINTERSTORE to 2 z none|:0
           ZDIFFSTORE to 2 z y|:1
           """)
-  void answersOfRanges(String command, String reply) {
+  void rangeCommandsReturnTheExpectedReplies(String command, String reply) {
     assertThat(redis.run(command)).isEqualTo(reply);
   }
 
@@ -139,12 +139,12 @@ class SortedSetCommandsTest {
     "BZPOPMIN set z 0",
     "ZMPOP 1 set MIN"
   })
-  void refusesOtherTypes(String command) {
+  void rejectsKeysOfTheWrongType(String command) {
     assertThat(redis.run(command)).isEqualTo(WRONG_TYPE);
   }
 
   @Test
-  void waitsForAMember() {
+  void blockingPopsBlockOnAMissingKey() {
     assertThat(redis.run("BZPOPMIN none 1.5")).isEmpty();
     assertThat(redis.call().isBlocked()).isTrue();
     assertThat(redis.call().blockedUntil()).isEqualTo(redis.now() + 1500);
@@ -153,7 +153,7 @@ class SortedSetCommandsTest {
   }
 
   @Test
-  void tellsEventsAndJournalsWhatWasTaken() {
+  void emitsKeyspaceEventsAndJournalsPopsAsZpopminOrZpopmax() {
     redis.run("ZADD new 1 a 2 b");
     redis.run("ZINCRBY new 1 a");
     redis.run("BZPOPMAX new 1");
@@ -176,7 +176,7 @@ class SortedSetCommandsTest {
   }
 
   @Test
-  void tellsPairsInResp3() {
+  void returnsMemberScorePairsInResp3() {
     redis.resp3();
     assertThat(redis.run("ZRANGE z 0 0 WITHSCORES")).isEqualTo("*1 *2 $1 a ,1");
     assertThat(redis.run("ZPOPMIN z")).isEqualTo("*2 $1 a ,1");

@@ -14,7 +14,7 @@ class StreamCommandsTest {
 
   private final CommandHarness redis = new CommandHarness();
 
-  /** Five entries in chunks of two; ann has the first two pending since 100 ms. */
+  /** Five entries in chunks of two. The first two have been pending for ann for 100 ms. */
   @BeforeEach
   void fill() {
     ValueLimits limits = new ValueLimits();
@@ -32,7 +32,7 @@ class StreamCommandsTest {
     redis.journal.clear();
   }
 
-  /** Runs commands that {@code ;} separates; the last reply, without the lengths of strings. */
+  /** Runs commands separated by {@code ;}, and returns the last reply without string lengths. */
   private String run(String commands) {
     String reply = "";
     for (String command : commands.split(" ; ", -1)) {
@@ -100,7 +100,7 @@ class StreamCommandsTest {
           XDEL s 4 ; XINFO GROUPS s|*1 *12 name g consumers :1 pending :2 last-delivered-id 2-0 \
           entries-read :2 lag $-1
           """)
-  void replies(String commands, String reply) {
+  void streamCommandsReturnTheExpectedReplies(String commands, String reply) {
     assertThat(run(commands)).isEqualTo(reply);
   }
 
@@ -125,7 +125,8 @@ class StreamCommandsTest {
           XDEL s 1 ; XCLAIM s g bob 500 1 2|XGROUP CREATECONSUMER s g bob,XACK s g 1-0|\
           xdel s,xgroup-createconsumer s
           """)
-  void effects(String commands, String journal, String events) {
+  void streamCommandsProduceTheExpectedJournalEntriesAndEvents(
+      String commands, String journal, String events) {
     run(commands);
     assertThat(String.join(",", redis.journal)).isEqualTo(journal);
     assertThat(String.join(",", redis.events)).isEqualTo(events);
@@ -139,7 +140,7 @@ class StreamCommandsTest {
   }
 
   @Test
-  void anApproximateTrimEndsAfterAHundredChunks() {
+  void anApproximateTrimRemovesAtMostAHundredChunksByDefault() {
     for (int i = 0; i < 300; i++) {
       run("XADD s * f v");
     }
@@ -148,7 +149,7 @@ class StreamCommandsTest {
   }
 
   @Test
-  void oneRequestOfTheJournalHasAThousandIdsAtMost() {
+  void aJournaledCommandHasAtMostAThousandIds() {
     for (int i = 0; i < 1000; i++) {
       run("XADD s * f v");
     }

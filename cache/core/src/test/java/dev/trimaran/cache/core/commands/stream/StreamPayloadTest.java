@@ -85,7 +85,7 @@ class StreamPayloadTest {
   }
 
   @Test
-  void aDamagedPayloadIsRefusedOrIsASoundStream() {
+  void aCorruptPayloadIsRejectedOrRestoresAValidStream() {
     byte[] whole = HexFormat.of().parseHex(OF_7_0);
     int refused = 0;
     for (int at = 1; at < whole.length; at++) {

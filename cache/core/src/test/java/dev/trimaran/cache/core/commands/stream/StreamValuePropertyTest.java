@@ -41,7 +41,7 @@ class StreamValuePropertyTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Tag("seeded")
-  void sameAsTheModel(long seed) {
+  void randomOperationsMatchASortedMapModel(long seed) {
     random = new SeededRandomness(seed);
     limits.streamChunkEntries(List.of(215, 0, 7, 26, 63, 124).get(Math.floorMod(seed, 6)));
     stream.addGroup(GROUP);

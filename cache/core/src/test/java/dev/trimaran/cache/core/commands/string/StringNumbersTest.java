@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Fractions that are counted, and what two strings have in common. */
+/** Tests {@code INCRBYFLOAT} and {@code LCS}. */
 final class StringNumbersTest {
 
   private final CommandHarness redis = new CommandHarness();
@@ -21,7 +21,7 @@ final class StringNumbersTest {
   }
 
   @Test
-  void aFractionIsCountedAndJournalledAsItsResult() {
+  void journalsIncrbyfloatAsSetOfTheResult() {
     assertEquals("$4 10.5", redis.run("INCRBYFLOAT f 10.5"));
     assertEquals("$4 10.6", redis.run("INCRBYFLOAT f 0.1"));
     redis.run("SET f 5.0e3");
@@ -44,7 +44,7 @@ final class StringNumbersTest {
     "LCS a b IDX MINMATCHLEN 4 WITHMATCHLEN,"
         + "*4 $7 matches *1 *3 *2 :4 :7 *2 :5 :8 :4 $3 len :6",
   })
-  void answers(String command, String reply) {
+  void incrbyfloatAndLcsReturnTheExpectedReplies(String command, String reply) {
     redis.run("SET s hello");
     redis.run("SET a ohmytext");
     redis.run("SET b mynewtext");
@@ -52,7 +52,7 @@ final class StringNumbersTest {
   }
 
   @Test
-  void aTableThatIsTooLargeIsRefused() {
+  void lcsRejectsStringsThatNeedTooMuchMemory() {
     redis.run("SET a " + "a".repeat(9000));
     redis.run("SET b " + "b".repeat(9000));
     assertEquals(

@@ -41,7 +41,7 @@ class HotKeysTest {
   void aSampleFindsTheTopOfAZipfLoad() {
     Zipf zipf = new Zipf(100_000, 0.99, 17);
     for (int i = 0; i < 1_000_000; i++) {
-      nowMs = 1_000_000 + i / 20; // 20,000 a second, for 50 s
+      nowMs = 1_000_000 + i / 20; // 20,000 requests per second, for 50 s
       request(get, "GET", Integer.toString(zipf.next()));
     }
     List<HotKey> top = hot.hottest(10, nowMs);
@@ -57,7 +57,7 @@ class HotKeysTest {
   }
 
   @Test
-  void anEvenLoadHasNoHotKeys() {
+  void aUniformLoadHasNoHotKeys() {
     for (int i = 0; i < 1_000_000; i++) {
       request(get, "GET", Integer.toString(i * 31 % 100_003));
     }
@@ -65,7 +65,7 @@ class HotKeysTest {
   }
 
   @Test
-  void aRhythmDoesNotHideAKey() {
+  void samplingFindsAKeyWhosePeriodEqualsTheSamplingInterval() {
     for (int i = 0; i < 320_000; i++) {
       request(get, "GET", i % HotKeys.DEFAULT_SAMPLE == 0 ? "beat" : "other" + i);
     }
@@ -83,7 +83,7 @@ class HotKeysTest {
   }
 
   @Test
-  void whatWasHotIsForgotten() {
+  void anIdleKeyAgesOutOfTheHotKeys() {
     hot.sample(1);
     for (int i = 0; i < 100; i++) {
       request(get, "GET", "old");
@@ -100,7 +100,7 @@ class HotKeysTest {
   }
 
   @Test
-  void noneIsLookedAtWhenOff() {
+  void reportsNoHotKeysWhenSamplingIsDisabled() {
     hot.sample(0);
     for (int i = 0; i < 1000; i++) {
       request(get, "GET", "a");

@@ -25,7 +25,7 @@ class SpaceSavingTest {
   }
 
   @Test
-  void isExactWhileThereIsRoom() {
+  void countsAreExactBelowCapacity() {
     SpaceSaving sketch = new SpaceSaving(3);
     add(sketch, "a", 1);
     add(sketch, "b", 5);
@@ -44,17 +44,17 @@ class SpaceSavingTest {
   }
 
   @Test
-  void databasesAreKeptApart() {
+  void countsEachDatabaseSeparately() {
     SpaceSaving sketch = new SpaceSaving(3);
     sketch.add(0, new byte[] {1}, 0, 1, 1);
     sketch.add(1, new byte[] {1}, 0, 1, 1);
     assertThat(sketch.counts()).hasSize(2);
   }
 
-  /** The theorem of the paper: every count is the truth, or more by at most total/capacity. */
+  /** The Space-Saving guarantee: a count exceeds the true count by at most total/capacity. */
   @Test
   @Tag("seeded")
-  void noCountIsOffByMoreThanItsPart() {
+  void theCountErrorIsAtMostTheTotalDividedByTheCapacity() {
     Seeds.forEach(
         1,
         seed -> {

@@ -3,7 +3,7 @@ package dev.trimaran.cache.core.commands.topkeys;
 import java.util.Arrays;
 import java.util.Random;
 
-/** Numbers by Zipf's law: 0 is the most frequent. */
+/** Generates numbers with a Zipf distribution, in which 0 is the most frequent. */
 final class Zipf {
 
   private final double[] upTo;
@@ -27,7 +27,7 @@ final class Zipf {
     return Math.min(found < 0 ? -found - 1 : found, upTo.length - 1);
   }
 
-  /** How much of all is of that number. */
+  /** Returns the probability of the number. */
   double share(int number) {
     return number == 0 ? upTo[0] : upTo[number] - upTo[number - 1];
   }

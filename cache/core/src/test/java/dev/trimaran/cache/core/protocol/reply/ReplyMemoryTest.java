@@ -8,13 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 
-/** What a reply keeps for the next one. */
+/** How a reply buffer retains, releases and limits its memory. */
 final class ReplyMemoryTest {
 
   private final Reply reply = new Reply();
 
   @Test
-  void theArrayOfABurstIsUsedAgain() {
+  void reusesABufferThatGrewDuringABurst() {
     reply.raw(new byte[100_000]);
     byte[] grown = reply.array();
     reply.clear();
@@ -24,7 +24,7 @@ final class ReplyMemoryTest {
   }
 
   @Test
-  void anArrayThatIsNotNeededIsGivenBack() {
+  void trimShrinksAnUnderusedBuffer() {
     reply.raw(new byte[100_000]);
     reply.clear();
     reply.trim();
@@ -42,7 +42,7 @@ final class ReplyMemoryTest {
   }
 
   @Test
-  void moreThanFitsIsDroppedWithoutAFailure() {
+  void outputBeyondTheLimitIsDiscardedAndMarkedAsOverflow() {
     Reply small = new Reply(10_000);
     small.array(3);
     small.bulk(new byte[9_000]);
@@ -65,7 +65,7 @@ final class ReplyMemoryTest {
   }
 
   @Test
-  void whatIsPutTogetherOfASpilledReplyIsSpilled() {
+  void appendingAnOverflowedReplyPropagatesTheOverflow() {
     Reply part = new Reply(100);
     part.raw(new byte[101]);
     reply.append(part);

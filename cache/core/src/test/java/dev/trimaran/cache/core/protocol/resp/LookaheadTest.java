@@ -11,7 +11,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What is seen of requests before they are read. */
+/** The lookahead collects keys and members from requests that have not been parsed yet. */
 final class LookaheadTest {
 
   private static final String GET_A = "*2\r\n$3\r\nGET\r\n$1\r\na\r\n";
@@ -52,7 +52,7 @@ final class LookaheadTest {
   }
 
   @Test
-  void seesTheKeysOfCompleteRequests() {
+  void collectsTheKeysOfCompleteRequests() {
     assertThat(glance(GET_A + SET_B + GET_C + "*2\r\n$3\r\nGET\r\n$1\r\n")).isEqualTo(3);
     assertThat(keys()).containsExactly("a", "bb", "c");
     assertThat(members()).isEmpty();
@@ -60,13 +60,13 @@ final class LookaheadTest {
   }
 
   @Test
-  void seesOneKeyAsNothingToHurryFor() {
+  void collectsNoKeysWhenRequestsRepeatOneKey() {
     assertThat(glance(GET_A + GET_A + GET_C)).isEqualTo(32);
     assertThat(keys()).isEmpty();
   }
 
   @Test
-  void seesTheMembersThatRequestsNameInOneKey() {
+  void collectsTheMembersOfRequestsForTheSameKey() {
     assertThat(glance(request("HSET", "h", "f", "1") + request("hget", "h", "g"))).isEqualTo(2);
     assertThat(keys()).containsExactly("h");
     assertThat(members()).containsExactly("f", "g");
@@ -80,13 +80,13 @@ final class LookaheadTest {
   }
 
   @Test
-  void stopsAtWhatIsUnusual() {
+  void stopsAtAnInlineCommand() {
     assertThat(glance(GET_A + "PING\r\n" + GET_C)).isEqualTo(1);
     assertThat(keys()).containsExactly("a");
   }
 
   @Test
-  void asksToBeAskedAgainAfterABatch() {
+  void scansAtMostOneBatchOfRequests() {
     StringBuilder many = new StringBuilder();
     for (int i = 0; i < 100; i++) {
       many.append("*2\r\n$3\r\nGET\r\n$2\r\n").append(10 + i % 90).append("\r\n");
@@ -96,7 +96,7 @@ final class LookaheadTest {
   }
 
   @Test
-  void believesNoLength() {
+  void collectsNoKeysFromRequestsWithInvalidLengths() {
     for (String lie :
         List.of("*2\r\n$3\r\nGET\r\n$9999999999\r\n", "*\r\n", "*2\r\n$-1\r\n", "*999999\r\n")) {
       assertThat(glance(lie)).isEqualTo(1);
@@ -105,10 +105,10 @@ final class LookaheadTest {
     }
   }
 
-  /** Whatever is there, each end of it and each byte of it that is another. */
+  /** Truncates valid requests and replaces bytes at random. */
   @Test
   @Tag("seeded")
-  void nothingUpsetsIt() {
+  void staysWithinBoundsOnRandomlyCorruptedInput() {
     Seeds.forEach(
         1,
         seed -> {

@@ -10,9 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * However a stream is cut into pieces, the parser finds what {@link SlowParser} finds in the whole.
- */
+/** However the input is split, the parser returns the same requests as {@link SlowParser}. */
 @Tag("seeded")
 final class RequestParserPropertyTest {
 
@@ -22,7 +20,7 @@ final class RequestParserPropertyTest {
 
   @Test
   @Tag("slow")
-  void findsWhatTheSlowParserFinds() {
+  void matchesTheReferenceParserHoweverTheInputIsSplit() {
     Seeds.forEach(
         STREAMS,
         seed -> {
@@ -57,7 +55,7 @@ final class RequestParserPropertyTest {
     return new SlowParser.Parsed(found, false);
   }
 
-  /** The same bytes at other places of another array. */
+  /** The same bytes at different offsets in another array. */
   private static Input elsewhere(Input input, SeededRandomness random) {
     Input other = new Input();
     int lead = random.nextInt(50);

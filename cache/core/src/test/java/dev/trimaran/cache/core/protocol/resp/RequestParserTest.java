@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What is a request, what is not yet one, and what never will be. */
+/** Parsing of complete, incomplete and malformed requests. */
 final class RequestParserTest {
 
   private static final RequestLimits SMALL = new RequestLimits(100, 20, 40, 2, 8);
@@ -57,19 +57,19 @@ final class RequestParserTest {
   }
 
   @Test
-  void skipsWhatIsNoRequest() {
+  void skipsEmptyArraysAndBlankLines() {
     assertThat(all("*0\r\n*-1\r\n\r\n  \r\n\nPING\r\n")).containsExactly("PING");
     assertThat(input.isEmpty()).isTrue();
   }
 
   @Test
-  void readsLinesWithQuotes() {
+  void parsesQuotedArgumentsInInlineCommands() {
     assertThat(all("set key \"a b\\x41\\n\\\"\" 'it\\'s' \"\"\r\n"))
         .containsExactly("set|key|a bA\n\"|it's|");
     assertThat(all("pre\"fix\" x\\y \"\\q\\xzz\"\n")).containsExactly("prefix|x\\y|qxzz");
   }
 
-  /** A line or two, and what is wrong with them. */
+  /** A malformed request and its expected error. */
   record Request(String text, String error) {
     static Request of(String text, String error) {
       return new Request(text, error);
@@ -95,26 +95,26 @@ final class RequestParserTest {
 
   @ParameterizedTest
   @MethodSource("broken")
-  void refusesWhatIsNotTheProtocol(Request request) {
+  void rejectsMalformedRequestsWithAProtocolError(Request request) {
     assertThat(all(request.text() + "\r\n"))
         .containsExactly("ERR Protocol error: " + request.error());
   }
 
   @Test
-  void aHugeBulkIsAnnouncedWithoutBeingAllocated() {
+  void aHugeBulkLengthDoesNotPreallocateMemory() {
     assertThat(all("*2\r\n$3\r\nSET\r\n$536870912\r\n")).isEmpty();
     assertThat(input.capacity()).isLessThan(100_000);
   }
 
   @Test
-  void refusesLinesThatDoNotEnd() {
+  void rejectsAnOversizedInlineRequest() {
     parser = new RequestParser(SMALL);
     assertThat(all("x".repeat(40))).isEmpty();
     assertThat(all("x")).containsExactly("ERR Protocol error: too big inline request");
   }
 
   @Test
-  void refusesCountsThatDoNotEnd() {
+  void rejectsOversizedLengthHeaders() {
     parser = new RequestParser(SMALL);
     assertThat(all("*" + "1".repeat(40)))
         .containsExactly("ERR Protocol error: too big mbulk count string");
@@ -125,7 +125,7 @@ final class RequestParserTest {
   }
 
   @Test
-  void strangersMaySayLittle() {
+  void limitsTheRequestSizeOfUnauthenticatedClients() {
     parser = new RequestParser(SMALL);
     parser.unauthenticated(true);
     assertThat(all("*2\r\n$4\r\nAUTH\r\n$8\r\n12345678\r\n")).containsExactly("AUTH|12345678");
@@ -139,7 +139,7 @@ final class RequestParserTest {
   }
 
   @Test
-  void argumentsFollowAnInputThatMoves() {
+  void parsedArgumentsStayValidWhenTheInputBufferMoves() {
     assertThat(all("PING\r\n*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$40000\r\n")).containsExactly("PING");
     assertThat(all("v".repeat(40_000) + "\r\n")).containsExactly("SET|k|" + "v".repeat(40_000));
   }

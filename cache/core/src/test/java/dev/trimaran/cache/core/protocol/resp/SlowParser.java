@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads a whole stream of requests at once, with text and patterns: slow, and easy to check. */
+/** A reference parser that reads all input at once. It is slow, but easy to verify. */
 final class SlowParser {
 
   private static final Pattern HEAD = Pattern.compile("\\A\\*(-?\\d{1,18})\r(?s:.)");
   private static final Pattern BULK = Pattern.compile("\\A\\$(\\d{1,18})\r(?s:.)");
   private static final Pattern CANONICAL = Pattern.compile("0|-?[1-9]\\d*");
 
-  /** The requests at the head of a stream, and whether what follows is no request at all. */
+  /** The requests at the start of a stream, and whether the remaining input is malformed. */
   record Parsed(List<List<String>> requests, boolean broken) {}
 
   private final RequestLimits limits;

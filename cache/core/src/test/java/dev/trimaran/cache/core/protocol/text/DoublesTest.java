@@ -30,7 +30,7 @@ class DoublesTest {
     "1e-320, 1e-320",
     "0.000000000000001, 1e-15"
   })
-  void reads(String text, double value) {
+  void parsesValidNumbers(String text, double value) {
     assertThat(parse(text)).isEqualTo(value);
   }
 
@@ -68,7 +68,7 @@ class DoublesTest {
         "1e-400",
         "0x1p-2000"
       })
-  void refuses(String text) {
+  void returnsNanForInvalidNumbers(String text) {
     assertThat(parse(text)).isNaN();
   }
 

@@ -27,7 +27,7 @@ class LongDoubleTest {
     "-0.00000000000000000001, 0, 0",
     "0x10, 1, 17"
   })
-  void adds(String one, String other, String sum) {
+  void sumsMatchRedis(String one, String other, String sum) {
     LongDouble added = LongDouble.add(parsed(one), parsed(other));
     assertThat(new String(LongDouble.text(Objects.requireNonNull(added)), StandardCharsets.UTF_8))
         .isEqualTo(sum);
@@ -35,15 +35,15 @@ class LongDoubleTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", " 1", "1 ", "abc", "inf", "nan", "1e5000", "1e-5000", "1e", "--1"})
-  void refuses(String text) {
+  void rejectsInvalidNumbers(String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     assertThat(LongDouble.parse(bytes, 0, bytes.length)).isNull();
   }
 
-  /** Long texts are looked at by nobody else before. */
+  /** No earlier check validates long input. */
   @ParameterizedTest
   @ValueSource(strings = {"x", "px", "0xp1", "0xg", "1x0", "0x1.2.3", "--0x1", "0x-1", "p0x1"})
-  void refusesLongTexts(String end) {
+  void rejectsLongInvalidNumbers(String end) {
     for (String text :
         List.of("q".repeat(300) + end, end + "q".repeat(300), end + "0".repeat(300))) {
       byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
@@ -52,7 +52,7 @@ class LongDoubleTest {
   }
 
   @Test
-  void longTextsAreNumbersToo() {
+  void parsesNumbersWithHundredsOfLeadingZeros() {
     assertThat(parsed("0".repeat(300) + "12").exact()).isEqualByComparingTo("12");
     assertThat(parsed("-0x" + "0".repeat(300) + "a.8p1").exact()).isEqualByComparingTo("-21");
   }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Integers in bytes. */
+/** Formatting and parsing of integers in byte arrays. */
 class NumbersTest {
 
   private static boolean isInteger(String text) {
@@ -30,7 +30,7 @@ class NumbersTest {
   }
 
   @Test
-  void writesAndReadsWhatJavaDoes() {
+  void formatsAndParsesBoundaryValuesLikeTheJdk() {
     for (long power = 1; power > 0 && power <= Long.MAX_VALUE / 10; power *= 10) {
       for (long near = -2; near <= 2; near++) {
         agrees(power + near);
@@ -80,7 +80,7 @@ class NumbersTest {
         "123456789012345678a",
         "123456789012345678901"
       })
-  void isStrict(String text) {
+  void rejectsInvalidAndNonCanonicalIntegers(String text) {
     assertThat(isInteger(text)).isFalse();
     assertThat(Arrays.asList("1", "-1")).allMatch(NumbersTest::isInteger);
   }

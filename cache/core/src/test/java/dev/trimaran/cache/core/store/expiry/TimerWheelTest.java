@@ -9,13 +9,13 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The wheel beside a map of due times. */
+/** Compares the timer wheel with a map of due times. */
 class TimerWheelTest {
 
   private static final long DAY = 86_400_000L;
 
   @Test
-  void aTimerIsDueAtItsMillisecond() {
+  void aTimerFiresExactlyAtItsDueTime() {
     TimerWheel wheel = new TimerWheel(0);
     for (long delay : new long[] {1, 63, 64, 4095, 4096, 1_000_000, 400 * DAY, 1L << 54}) {
       long now = wheel.time();
@@ -30,14 +30,14 @@ class TimerWheelTest {
   }
 
   @Test
-  void oneInThePastIsDueAtOnce() {
+  void aTimerSetInThePastFiresImmediately() {
     TimerWheel wheel = new TimerWheel(1_000);
     wheel.arm(3, 10);
     assertThat(wheel.poll(1_000)).isEqualTo(3);
   }
 
   @Test
-  void aDisarmedTimerNeverComes() {
+  void aDisarmedTimerNeverFires() {
     TimerWheel wheel = new TimerWheel(0);
     wheel.arm(1, 5);
     wheel.arm(2, 5);
@@ -49,7 +49,7 @@ class TimerWheelTest {
   }
 
   @Test
-  void memoryIsTakenByTheChunkAndGivenBack() {
+  void allocatesAndReleasesMemoryInChunks() {
     TimerWheel wheel = new TimerWheel(0);
     for (int i = 0; i < TimerWheel.CHUNK_SIZE; i++) {
       wheel.arm(5 * TimerWheel.CHUNK_SIZE + i, 100 + i);
@@ -65,7 +65,7 @@ class TimerWheelTest {
 
   @Test
   @Tag("slow")
-  void aMillionTimersComeInOrder() {
+  void aMillionTimersFireInOrder() {
     SeededRandomness dice = new SeededRandomness(3);
     TimerWheel wheel = new TimerWheel(0);
     int count = 1_000_000;
@@ -82,11 +82,11 @@ class TimerWheelTest {
     assertThat(wheel.armed()).isZero();
   }
 
-  /** Arms, moves and disarms at random; the time goes on, leaps by months, and goes back. */
+  /** Arms, moves and disarms timers at random, while the clock advances and jumps both ways. */
   @Test
   @Tag("seeded")
   @Tag("slow")
-  void aWheelIsAMap() {
+  void randomOperationsMatchAMapOfDueTimes() {
     Seeds.forEach(
         20,
         seed -> {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A table behaves as a map does, whatever is done to it, and knows what it holds. */
+/** Compares a table with a map under random operations, and checks its memory accounting. */
 class PackedTablePropertyTest {
 
   private final View key = new View();
@@ -88,7 +88,7 @@ class PackedTablePropertyTest {
   @MethodSource("scanSeeds")
   @Tag("seeded")
   @Tag("slow")
-  void scanMeetsWhatIsThereThroughout(long seed) {
+  void aScanDoesNotMissKeysWhileTheTableGrowsOrShrinks(long seed) {
     SeededRandomness random = new SeededRandomness(seed);
     PackedTable table = new PackedTable(seed);
     for (int i = 0; i < 3_000; i++) {
@@ -129,7 +129,7 @@ class PackedTablePropertyTest {
   }
 
   @Test
-  void drawsEachRecordAboutAsOften() {
+  void randomSelectionIsRoughlyUniform() {
     SeededRandomness random = new SeededRandomness(5);
     PackedTable table = new PackedTable(5);
     for (int i = 0; i < 2_000; i++) {

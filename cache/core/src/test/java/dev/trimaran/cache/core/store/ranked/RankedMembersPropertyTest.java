@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Ranked members behave as a sorted set beside a map do. */
+/** Compares ranked members with a model that consists of a sorted set and a map. */
 @Tag("slow")
 @Tag("soak")
 class RankedMembersPropertyTest {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A tree knows how many bytes its nodes hold. */
+/** A tree tracks the memory that its nodes use. */
 class TreeBytesTest {
 
   static LongStream seeds() {
@@ -22,7 +22,7 @@ class TreeBytesTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Tag("seeded")
-  void isWhatACountOfTheNodesTells(long seed) {
+  void theTrackedSizeMatchesARecountOfTheNodes(long seed) {
     SeededRandomness random = new SeededRandomness(seed);
     RankedMembers members = new RankedMembers(seed);
     View member = new View();
