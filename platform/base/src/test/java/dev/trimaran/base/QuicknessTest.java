@@ -11,13 +11,13 @@ class QuicknessTest {
   private final Quickness quickness = new Quickness();
 
   @Test
-  void onePauseIsForgiven() {
+  void workStillCountsAsQuickAfterOneSlowSample() {
     quickness.took(500 * MILLI);
     assertThat(quickness.isQuick()).isTrue();
   }
 
   @Test
-  void workThatStaysSlowIsNotQuickUntilItHasBeenForAWhile() {
+  void slowWorkCountsAsQuickAgainOnlyAfterSeveralFastSamples() {
     for (int i = 0; i < 5; i++) {
       quickness.took(5 * MILLI);
     }

@@ -55,7 +55,7 @@ class CodecTest {
   }
 
   @Test
-  void aLengthCannotPromiseMoreThanIsThere() {
+  void rejectsALengthThatExceedsTheRemainingInput() {
     assertThatThrownBy(() -> of(0xff, 0xff, 0xff, 0xff, 0x07, 1).bytes())
         .isInstanceOf(DecodeException.class)
         .hasMessage("2147483647 items cannot fit in 1 bytes at offset 5");
@@ -65,7 +65,7 @@ class CodecTest {
   }
 
   @Test
-  void badFormsAreRefused() {
+  void rejectsVarintOverflowInvalidUtf8AndTrailingBytes() {
     assertThatThrownBy(() -> of(0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 2).varint())
         .isInstanceOf(DecodeException.class);
     assertThatThrownBy(() -> of(1, 0xff).string()).isInstanceOf(DecodeException.class);

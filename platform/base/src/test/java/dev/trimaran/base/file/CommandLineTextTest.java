@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a JVM in the locale C makes of a command line, and what was typed. */
+/** Recovers the arguments that a JVM in the C locale decodes incorrectly. */
 class CommandLineTextTest {
 
   @TempDir Path directory;
@@ -33,21 +33,21 @@ class CommandLineTextTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"José", "Ünal İı", "سلام ٣", "日本", "😀", "a", "", "„x“", "\uFFFD", "a\nb"})
-  void wordsAreAsTheyWereTyped(String word) throws IOException {
+  void recoversUtf8ArgumentsFromTheRawCommandLine(String word) throws IOException {
     String[] decoded = decoded(UTF_8, "put", word, "é", "");
     assertThat(CommandLineText.arguments(decoded, directory.resolve("cmdline")))
         .containsExactly("put", word, "é", "");
   }
 
   @Test
-  void whatIsNoUtf8IsRefused() throws IOException {
+  void rejectsAnArgumentThatIsNotUtf8() throws IOException {
     String[] decoded = decoded(ISO_8859_1, "put", "é");
     assertThatThrownBy(() -> CommandLineText.arguments(decoded, directory.resolve("cmdline")))
         .hasMessageContainingAll("argument 2", "LC_ALL=C.UTF-8");
   }
 
   @Test
-  void whereNothingKeepsTheBytesALostLetterIsRefused() throws IOException {
+  void rejectsAnUndecodableArgumentIfTheRawBytesAreUnavailable() throws IOException {
     Path none = directory.resolve("none");
     assertThat(CommandLineText.arguments(new String[] {"é"}, none)).containsExactly("é");
     String[] decoded = decoded(UTF_8, "é");
@@ -56,7 +56,7 @@ class CommandLineTextTest {
   }
 
   @Test
-  void aLostLetterInAVariableIsRefused() {
+  void rejectsAnUndecodableEnvironmentVariable() {
     Map<String, String> environment = Map.of("OTHER", "\uFFFD", "TRIMARAN_NAME", "zo\uFFFD");
     CommandLineText.requireDecodable(environment, "ETCD_");
     assertThatThrownBy(() -> CommandLineText.requireDecodable(environment, "TRIMARAN_"))

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Certificates and keys that openssl wrote; the same three keys in all its forms. */
+/** Certificates and keys written by OpenSSL: the same three keys in each of its formats. */
 class PemFileTest {
 
   @TempDir Path directory;
@@ -28,7 +28,7 @@ class PemFileTest {
     "rsa, rsa-pkcs1, RSA",
     "ed25519, ed25519-pkcs8, EdDSA"
   })
-  void theKeyOfACertificateIsTakenInEveryForm(String name, String key, String algorithm)
+  void loadsAPrivateKeyInEverySupportedFormat(String name, String key, String algorithm)
       throws IOException {
     PemFile.Identity identity =
         PemFile.identity(sample(name + "-certificate.pem"), sample(key + ".pem"));
@@ -38,7 +38,7 @@ class PemFileTest {
   }
 
   @Test
-  void aCurveMayStandInItsOwnBlockAlone() throws IOException {
+  void readsTheCurveFromASeparateEcParametersBlock() throws IOException {
     // The key of ec-sec1 without the optional parts of RFC 5915: its curve and its public key.
     String text = text("ec-sec1.pem");
     byte[] whole = java.util.Base64.getMimeDecoder().decode(body(text, "EC PRIVATE KEY"));
@@ -60,7 +60,7 @@ class PemFileTest {
   }
 
   @Test
-  void oneFileMayHoldAllWithRemarksBetween() throws IOException {
+  void readsAKeyAndChainFromOneFileWithTextBetweenBlocks() throws IOException {
     String all =
         "\uFEFFBag Attributes\n  friendlyName: node-1\n"
             + text("ec-sec1.pem")
@@ -85,7 +85,7 @@ class PemFileTest {
     "ec-pkcs8.pem, ec-pkcs8.pem, has no certificate",
     "ec-certificate.der, ec-pkcs8.pem, convert it with: openssl x509 -in",
   })
-  void whatCannotBeUsedIsRefusedWithARemedy(String certificate, String key, String why)
+  void rejectsUnusableFilesWithAnExplanation(String certificate, String key, String why)
       throws IOException {
     Path first = sample(certificate);
     Path second = sample(key);
@@ -95,7 +95,7 @@ class PemFileTest {
   }
 
   @Test
-  void damageIsNamed() throws IOException {
+  void reportsACorruptCertificateOrKey() throws IOException {
     Path certificate = write(text("ec-certificate.pem").replace("MII", "AAA"));
     assertThatThrownBy(() -> PemFile.certificates(certificate))
         .hasMessageContaining("certificate 1 of");

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The same two lines in every form in which people save them. */
+/** Reads the same two lines in every common encoding and with every line ending. */
 class TextInputTest {
 
   private static final List<String> LINES = List.of("name = \"José\"", "", "price = 3 € 😀");
@@ -29,7 +29,7 @@ class TextInputTest {
   @TempDir Path directory;
 
   @Test
-  void everyWayToSaveATextGivesTheSameLines() throws IOException {
+  void allSupportedEncodingsAndLineEndingsGiveTheSameLines() throws IOException {
     String unix = String.join("\n", LINES);
     Map<String, byte[]> saved = new TreeMap<>();
     for (String end : List.of("\n", "\r\n", "\r")) {
@@ -49,18 +49,18 @@ class TextInputTest {
   }
 
   @Test
-  void aMarkWhereFilesWereJoinedIsNoText() throws IOException {
+  void stripsByteOrderMarksFromConcatenatedFiles() throws IOException {
     assertThat(lines("\uFEFFa\r\n\uFEFFb\r\n".getBytes(UTF_8))).containsExactly("a", "b");
   }
 
   @Test
-  void linesKeepTheirSpacesAndThoseBetweenThemStay() throws IOException {
+  void preservesWhitespaceAndBlankLinesBeforeTheLastLine() throws IOException {
     assertThat(lines("\n a \n\t\n b".getBytes(UTF_8))).containsExactly("", " a ", "\t", " b");
     assertThat(lines(new byte[0])).isEmpty();
   }
 
   @Test
-  void whatIsNoTextIsRefusedWithItsLineAndARemedy() {
+  void reportsInvalidEncodingWithTheLineNumberAndAdvice() {
     refused("a\nprix = 3 é".getBytes(ISO_8859_1), "line 2 of X is not UTF-8", "save it as UTF-8");
     refused("a\nb\n€".getBytes(Charset.forName("windows-1252")), "line 3 of X is not UTF-8");
     refused("text".getBytes(UTF_16LE), "line 1 of X has a NUL character");
@@ -71,7 +71,7 @@ class TextInputTest {
   }
 
   @Test
-  void aFileThatCannotBeReadSaysWhy() {
+  void reportsAMissingFileOrADirectory() {
     assertThatThrownBy(() -> TextInput.read(directory.resolve("none")))
         .isInstanceOf(FileNotFoundException.class)
         .hasMessage("there is no file " + directory.resolve("none"));
@@ -80,7 +80,7 @@ class TextInputTest {
 
   @Test
   @Tag("slow")
-  void anEndlessFileIsRefusedSoon() {
+  void rejectsInputLargerThan64Mib() {
     var endless =
         new InputStream() {
           @Override
@@ -93,7 +93,7 @@ class TextInputTest {
   }
 
   @Test
-  void aLineThatIsTypedIsGivenBeforeTheNextOne() throws IOException {
+  void readLineReturnsWithoutWaitingForFurtherInput() throws IOException {
     var typed =
         new InputStream() {
           private final byte[] line = "get a\r".getBytes(UTF_8);
