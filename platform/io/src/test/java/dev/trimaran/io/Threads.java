@@ -5,7 +5,7 @@ public final class Threads {
 
   private Threads() {}
 
-  /** Whether a thread of that name waits, for ever or for a time. */
+  /** Whether a thread with that name is waiting, with or without a timeout. */
   public static boolean isParked(String name) {
     return Thread.getAllStackTraces().keySet().stream()
         .filter(thread -> thread.getName().equals(name))

@@ -14,7 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Errors name the obstacle, and their advice keeps a node with its data. */
+/** Errors report the cause, and their advice never separates a node from its data. */
 class AccessErrorsTest {
 
   /** Denies access even when the tests run as root. */
@@ -35,7 +35,7 @@ class AccessErrorsTest {
   }
 
   @Test
-  void aDirectoryThatCannotBeEnteredIsNotTakenForEmpty() throws IOException {
+  void anInaccessibleDirectoryIsNotTreatedAsEmpty() throws IOException {
     Path group = directory.resolve("group");
     Files.createDirectories(group.resolve("wal"));
     files.deny(group);

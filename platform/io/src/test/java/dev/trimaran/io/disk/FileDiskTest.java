@@ -46,7 +46,7 @@ class FileDiskTest {
   }
 
   @Test
-  void aDirectoryHasOneUser() throws IOException {
+  void aDataDirectoryCannotBeOpenedTwice() throws IOException {
     FileDisk disk = FileDisk.open(directory, "one");
     assertThatThrownBy(() -> FileDisk.open(directory, "two"))
         .isInstanceOf(IOException.class)
@@ -55,7 +55,7 @@ class FileDiskTest {
     FileDisk.open(directory, "two").close();
   }
 
-  /** Tries to lock a directory; for a process of its own. */
+  /** Tries to lock a directory. Runs in a separate process. */
   static final class Rival {
     public static void main(String[] directory) throws IOException {
       DirectoryLock.acquire(Path.of(directory[0])).close();
@@ -75,7 +75,7 @@ class FileDiskTest {
 
   /** A process loses its lock when it closes another channel to the locked file. */
   @Test
-  void whoIsRefusedDoesNotLetOthersIn() throws Exception {
+  void aRejectedOpenDoesNotReleaseTheDirectoryLock() throws Exception {
     FileDisk disk = FileDisk.open(directory, "one");
     assertThatThrownBy(() -> FileDisk.open(directory, "two")).isInstanceOf(IOException.class);
     assertThat(isFreeForOthers()).isFalse();
@@ -83,9 +83,9 @@ class FileDiskTest {
     assertThat(isFreeForOthers()).isTrue();
   }
 
-  /** Of several groups on one disk one may fail while its thread has work of the disk to do. */
+  /** One of several Raft groups on a disk may fail while its thread has pending disk operations. */
   @Test
-  void aLoopThatFailsDoesWhatItHasTakenOn() throws Exception {
+  void aFailedLoopDoesNotStallTheSharedIoQueue() throws Exception {
     FileDisk disk = FileDisk.open(directory, "one");
     disk.runLogInline(true);
     DiskFile own = disk.open("own", IoQueue.LOG);
@@ -110,7 +110,7 @@ class FileDiskTest {
 
   @Test
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX permissions")
-  void aDirectoryIsForItsOwnerOnly() throws IOException {
+  void createsDirectoriesWithOwnerOnlyPermissions() throws IOException {
     Path data = directory.resolve("deep/data");
     FileDisk disk = FileDisk.open(data, "one");
     disk.open("log/1", IoQueue.LOG).close();
@@ -122,15 +122,15 @@ class FileDiskTest {
   }
 
   @Test
-  void aFileInPlaceOfADirectoryIsNamed() throws IOException {
+  void rejectsARegularFileAsTheDataDirectory() throws IOException {
     Path data = Files.createFile(directory.resolve("data"));
     assertThatThrownBy(() -> FileDisk.open(data, "one")).isInstanceOf(IOException.class);
   }
 
-  /** Linux has a device for it. */
+  /** Uses Linux's {@code /dev/full}. */
   @Test
   @EnabledOnOs(OS.LINUX)
-  void aFullDiskIsToldFromOneThatFails() throws IOException {
+  void distinguishesAFullDiskFromOtherIoErrors() throws IOException {
     Files.createSymbolicLink(directory.resolve("full"), Path.of("/dev/full"));
     List<IOException> failures = Collections.synchronizedList(new ArrayList<>());
     FileDisk disk = FileDisk.open(directory, "one");
@@ -146,7 +146,7 @@ class FileDiskTest {
   }
 
   @Test
-  void whatWasSubmittedBeforeACloseIsDone() throws IOException {
+  void closeCompletesPendingOperationsAndRejectsNewOperations() throws IOException {
     FileDisk disk = FileDisk.open(directory, "one");
     DiskFile file = disk.open("file", IoQueue.LOG);
     for (int i = 0; i < 100; i++) {
@@ -160,7 +160,7 @@ class FileDiskTest {
   }
 
   @Test
-  void anInterruptedReaderHurtsNobodyElse() throws IOException {
+  void anInterruptedReadDoesNotAffectLaterOperations() throws IOException {
     FileDisk disk = FileDisk.open(directory, "one");
     DiskFile file = disk.open("file", IoQueue.LOG);
     file.write(0, ByteBuffer.allocate(8), failure -> note("before", failure != null));
@@ -177,7 +177,7 @@ class FileDiskTest {
     disk.close();
   }
 
-  /** A closed channel stands for a device that fails. */
+  /** A closed channel simulates a failing device. */
   @Test
   void afterAFailureEveryOperationOfThatFileFails() throws IOException {
     Path broken = Files.createFile(directory.resolve("broken"));
@@ -208,7 +208,7 @@ class FileDiskTest {
   }
 
   @Test
-  void aLoopThatMayWaitsForTheDiskItself() throws IOException {
+  void aLoopSyncsOnItsOwnThreadOnlyIfInlineIoIsEnabled() throws IOException {
     FileDisk disk = FileDisk.open(directory, "one");
     DiskFile file = disk.open("file", IoQueue.LOG);
     disk.runLogInline(true);
@@ -220,7 +220,7 @@ class FileDiskTest {
   }
 
   @Test
-  void whatALoopPutOffIsDoneThoughItFails() throws IOException {
+  void aDeferredWriteCompletesEvenIfItsLoopFails() throws IOException {
     FileDisk disk = FileDisk.open(directory, "one");
     DiskFile file = disk.open("file", IoQueue.LOG);
     disk.runLogInline(true);
@@ -237,7 +237,7 @@ class FileDiskTest {
     assertThat(done).containsExactly("of the loop", "of another");
   }
 
-  /** A short poller that writes once, and notes the threads on which it is polled. */
+  /** A short poller that writes once, and records the threads that poll it. */
   private final class Writing implements Poller {
 
     private final DiskFile file;
@@ -276,9 +276,9 @@ class FileDiskTest {
     }
   }
 
-  /** It may even close the disk by that. */
+  /** The inline poll may even close the disk. */
   @Test
-  void theThreadOfALaneItselfPollsTheLoopThatItWakes() throws IOException {
+  void theIoThreadPollsAWokenLoopInline() throws IOException {
     FileDisk disk = FileDisk.open(directory, "one");
     var writing =
         new Writing(
@@ -295,7 +295,7 @@ class FileDiskTest {
     assertThat(done).endsWith("one-disk-log", "closed");
   }
 
-  /** The second sync of a batch ends only when the loop that the first has woken was polled. */
+  /** The second sync of a batch completes only after the loop woken by the first was polled. */
   @Test
   void aLoopDoesNotWaitForTheRestOfABatch() throws IOException {
     FileDisk disk = FileDisk.open(directory, "one");
@@ -331,7 +331,7 @@ class FileDiskTest {
     assertThat(done).containsExactly("polled during the batch");
   }
 
-  /** The name of the thread that tells a loop of its write and sync. */
+  /** Returns the name of the thread that completes a loop's write and sync. */
   private static String threadOfASyncBy(String name, DiskFile file) {
     var threads = new ConcurrentLinkedQueue<String>();
     var begun = new AtomicBoolean();

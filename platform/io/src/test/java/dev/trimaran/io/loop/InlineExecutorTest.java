@@ -18,7 +18,7 @@ import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Loops that those who wake them poll in their threads' place. */
+/** A thread that wakes a loop may poll it inline, instead of the loop's own thread. */
 class InlineExecutorTest {
 
   private static final String OWN = "node-raft";
@@ -29,7 +29,7 @@ class InlineExecutorTest {
   private final Queue<String> pollers = new ConcurrentLinkedQueue<>();
   private final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
 
-  /** Runs one round: an action, then what was put off in it. */
+  /** Runs one round: an action, and then the work that the action deferred. */
   private static final class ClientThread extends Thread implements InlineExecutor {
 
     private final Queue<Runnable> defer = new ArrayDeque<>();
@@ -58,7 +58,7 @@ class InlineExecutorTest {
     }
   }
 
-  /** A short poller that notes on which threads it is polled. */
+  /** A short poller that records the threads that poll it. */
   private final class Noting implements Poller {
 
     private final LongUnaryOperator answer;
@@ -98,7 +98,7 @@ class InlineExecutorTest {
   }
 
   @Test
-  void whoWakesALoopPollsIt() throws InterruptedException {
+  void theWakingThreadPollsTheLoopInline() throws InterruptedException {
     Loop loop = startAndPark(unused -> Poller.IDLE);
     ClientThread.round(loop::wake);
     ClientThread.round(loop::wake);
@@ -119,7 +119,7 @@ class InlineExecutorTest {
   }
 
   @Test
-  void whatOthersBringMeanwhileIsForTheLoopsOwnThread() throws InterruptedException {
+  void aWakeDuringAnInlinePollIsHandledByTheLoopsOwnThread() throws InterruptedException {
     var wokenByAnother = new AtomicInteger();
     Loop[] loop = new Loop[1];
     loop[0] =
@@ -145,7 +145,7 @@ class InlineExecutorTest {
   }
 
   @Test
-  void theLoopsOwnThreadPollsAtTheTimeOfAnInlinePoll() throws InterruptedException {
+  void theLoopsOwnThreadRunsThePollThatAnInlinePollScheduled() throws InterruptedException {
     Loop loop =
         startAndPark(now ->
             Thread.currentThread().getName().equals(CLIENTS) ? now + 20_000_000 : Poller.IDLE);

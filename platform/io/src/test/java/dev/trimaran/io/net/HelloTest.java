@@ -37,7 +37,7 @@ class HelloTest {
   }
 
   @Test
-  void refusalsSayWhy() {
+  void aRejectedHandshakeReportsTheReason() {
     assertThat(new Hello(1, 7, A, B, "").refusalBy(B, 7)).isEmpty();
     assertThat(new Hello(2, 7, A, B, "").refusalBy(B, 7)).contains("protocol version 2");
     assertThat(new Hello(1, 8, A, B, "").refusalBy(B, 7))
@@ -47,7 +47,7 @@ class HelloTest {
   }
 
   @Test
-  void framesAreCutWhereverTheBytesBreak() throws ProtocolException {
+  void decodesFramesThatArriveOneByteAtATime() throws ProtocolException {
     ByteBuf stream = Unpooled.buffer();
     FrameWriter writer = new FrameWriter();
     writer.write(stream, 3, ByteBuffer.wrap(new byte[] {1, 2, 3}));

@@ -81,7 +81,7 @@ class TcpNetworkTest {
   }
 
   @Test
-  void anotherClusterIsRefused() throws IOException {
+  void rejectsAPeerFromAnotherCluster() throws IOException {
     TcpNetwork one = bind(A, 7);
     TcpNetwork other = bind(B, 8);
     one.peer(B, other.address());
@@ -94,7 +94,7 @@ class TcpNetworkTest {
   }
 
   @Test
-  void reconnectsToAPeerThatComesBack() throws IOException {
+  void reconnectsToARestartedPeer() throws IOException {
     TcpNetwork one = bind(A, 7);
     TcpNetwork two = bind(B, 7);
     InetSocketAddress address = two.address();
@@ -118,7 +118,7 @@ class TcpNetworkTest {
   }
 
   @Test
-  void aNameIsLookedUpForEachConnection() throws IOException {
+  void resolvesTheHostNameForEachConnection() throws IOException {
     Queue<String> lookups = new ConcurrentLinkedQueue<>();
     AtomicBoolean known = new AtomicBoolean();
     TcpNetwork one =
@@ -146,7 +146,7 @@ class TcpNetworkTest {
   }
 
   @Test
-  void aLookupWithoutAnAnswerHoldsNoOtherPeerUp() throws IOException {
+  void aStalledDnsLookupDoesNotDelayOtherPeers() throws IOException {
     CountDownLatch gate = new CountDownLatch(1);
     TcpNetwork one =
         bind(host -> {
@@ -170,7 +170,7 @@ class TcpNetworkTest {
   }
 
   @Test
-  void aForgottenPeerIsDisconnected() throws IOException {
+  void aRemovedPeerIsDisconnected() throws IOException {
     TcpNetwork one = bind(A, 7);
     TcpNetwork two = bind(B, 7);
     one.peer(B, two.address());
@@ -183,7 +183,7 @@ class TcpNetworkTest {
   }
 
   @Test
-  void aPortInUseIsNamed() throws IOException {
+  void aBindFailureReportsTheAddress() throws IOException {
     InetSocketAddress taken = bind(A, 7).address();
     assertThatThrownBy(() -> bind(B, 7, taken, NetworkLimits.DEFAULT))
         .isInstanceOf(IOException.class)
@@ -191,7 +191,7 @@ class TcpNetworkTest {
   }
 
   @Test
-  void aFrameAboveTheLimitIsTheCallersBug() throws IOException {
+  void sendingAnOversizedFrameThrows() throws IOException {
     TcpNetwork one = bind(A, 7, ANY, NetworkLimits.DEFAULT.withSizes(1024, 4096));
     one.open(a);
     assertThatThrownBy(() -> one.send(B, ByteBuffer.allocate(1025)))
@@ -199,7 +199,7 @@ class TcpNetworkTest {
   }
 
   @Test
-  void aSlowReaderCannotGrowTheMemory() throws Exception {
+  void aSlowReaderCausesBackpressure() throws Exception {
     NetworkLimits limits = NetworkLimits.DEFAULT.withSizes(1 << 20, 4 << 20);
     TcpNetwork one = bind(A, 7, ANY, limits);
     TcpNetwork two = bind(B, 7, ANY, limits);
@@ -240,8 +240,8 @@ class TcpNetworkTest {
           Duration.ofMillis(50));
 
   /**
-   * A peer that agrees to the connection, says so {@code times}, and then is silent, as after a
-   * cut.
+   * Acts as a peer that sends its hello {@code times} times and then stops responding, as in a
+   * network partition.
    */
   private static void agree(Socket socket, int times) throws IOException {
     socket.setSoTimeout(20_000);
@@ -259,7 +259,7 @@ class TcpNetworkTest {
 
   @Test
   @Tag("slow")
-  void aPeerThatFallsSilentIsDialledAgain() throws IOException {
+  void reconnectsToAnUnresponsivePeer() throws IOException {
     TcpNetwork one = bind(A, 7, ANY, IMPATIENT);
     try (ServerSocket peer = new ServerSocket(FreePorts.pick(), 10, ANY.getAddress())) {
       one.peer(B, new InetSocketAddress(ANY.getAddress(), peer.getLocalPort()));
@@ -278,7 +278,7 @@ class TcpNetworkTest {
 
   @Test
   @Tag("slow")
-  void anIdleConnectionStays() throws IOException {
+  void anIdleConnectionStaysOpen() throws IOException {
     TcpNetwork one = bind(A, 7, ANY, IMPATIENT);
     TcpNetwork two = bind(B, 7, ANY, IMPATIENT);
     one.peer(B, two.address());
@@ -305,23 +305,23 @@ class TcpNetworkTest {
   }
 
   @Test
-  void aFrameThatIsTooLongEndsTheConnection() throws IOException {
+  void anOversizedFrameClosesTheConnection() throws IOException {
     refusesBytes(new byte[] {0x7f, 0, 0, 0, 1, 2, 3, 4});
   }
 
   @Test
-  void aNegativeLengthEndsTheConnection() throws IOException {
+  void aNegativeLengthClosesTheConnection() throws IOException {
     refusesBytes(new byte[] {-1, -1, -1, -1, 1, 2, 3, 4});
   }
 
   @Test
-  void aWrongChecksumEndsTheConnection() throws IOException {
+  void aWrongChecksumClosesTheConnection() throws IOException {
     refusesBytes(new byte[] {0, 0, 0, 2, 1, 2, 3, 4, 5, 6});
   }
 
   @Test
   @Tag("slow")
-  void aSilentStrangerIsSentAway() throws IOException {
+  void closesAConnectionThatStallsBeforeTheHandshake() throws IOException {
     refusesBytes(new byte[] {0, 0});
   }
 }
