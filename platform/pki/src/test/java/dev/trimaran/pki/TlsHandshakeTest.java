@@ -291,7 +291,7 @@ class TlsHandshakeTest {
   }
 
   @Test
-  void clearTextIsNamedOnBothSides() throws IOException {
+  void bothSidesReportAClearTextPeer() throws IOException {
     Tls tls = with(NODE).load();
     SSLEngine dialler = tls.clientEngine("localhost", 1);
     dialler.wrap(ByteBuffer.allocate(0), ByteBuffer.allocate(1 << 15));
