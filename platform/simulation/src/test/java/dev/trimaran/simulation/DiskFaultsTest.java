@@ -42,7 +42,7 @@ class DiskFaultsTest {
     return into.array();
   }
 
-  /** One run: ones are synced, twos written over them and not synced, then the power fails. */
+  /** Writes and syncs ones, overwrites them with unsynced twos, and simulates a power failure. */
   private static byte[] afterCrash(long seed, double survival) throws IOException {
     Simulation run = new Simulation(seed);
     run.disk(A).settings(DiskSettings.HEALTHY.withSurvival(survival));
@@ -58,7 +58,7 @@ class DiskFaultsTest {
   }
 
   @Test
-  void anySubsetOfUnsyncedSectorsSurvivesWhole() throws IOException {
+  void aCrashKeepsARandomSubsetOfUnsyncedSectorsIntact() throws IOException {
     Set<Integer> survivors = new HashSet<>();
     for (int seed = 0; seed < 30; seed++) {
       byte[] content = afterCrash(seed, 0.5);
@@ -76,13 +76,13 @@ class DiskFaultsTest {
   }
 
   @Test
-  void noneOrAllSurviveAsTold() throws IOException {
+  void survivalProbabilitiesOfZeroAndOneKeepNoOrAllUnsyncedData() throws IOException {
     assertThat(afterCrash(1, 0)).containsOnly(1);
     assertThat(afterCrash(1, 1)).containsOnly(2);
   }
 
   @Test
-  void namesVanishUntilTheirDirectoryIsSynced() throws IOException {
+  void aCrashDiscardsUnsyncedDirectoryChanges() throws IOException {
     simulation.disk(A).settings(DiskSettings.HEALTHY.withSurvival(0));
     Disk disk = simulation.world(A).disk();
     disk.open("d/kept", IoQueue.LOG);
@@ -98,7 +98,7 @@ class DiskFaultsTest {
   }
 
   @Test
-  void aRenameIsWholeOrNotAtAll() throws IOException {
+  void aRenameIsAtomicAcrossACrash() throws IOException {
     Set<List<String>> outcomes = new HashSet<>();
     for (int seed = 0; seed < 60; seed++) {
       Simulation run = new Simulation(seed);
@@ -115,7 +115,7 @@ class DiskFaultsTest {
   }
 
   @Test
-  void aFailedSyncIsFinal() throws IOException {
+  void writesKeepFailingAfterAFailedFsync() throws IOException {
     DiskFile file = simulation.world(A).disk().open("file", IoQueue.LOG);
     simulation.disk(A).settings(DiskSettings.HEALTHY.withFailures(0, 1));
     expect("write", file, filled(3, 1));
@@ -128,7 +128,7 @@ class DiskFaultsTest {
   }
 
   @Test
-  void syncsOfOneDirectoryFail() throws IOException {
+  void injectsFsyncFailuresIntoOneDirectoryOnly() throws IOException {
     Disk disk = simulation.world(A).disk();
     simulation.disk(A).failSyncsOf("index");
     for (String path : List.of("index/file", "indexes/file")) {
@@ -142,7 +142,7 @@ class DiskFaultsTest {
   }
 
   @Test
-  void aFullDiskRefusesGrowth() throws IOException {
+  void aWriteBeyondTheDiskCapacityFails() throws IOException {
     Disk disk = simulation.world(A).disk();
     simulation.disk(A).settings(DiskSettings.HEALTHY.withCapacity(1000));
     expect("fits", disk.open("one", IoQueue.LOG), filled(900, 1));
@@ -153,7 +153,7 @@ class DiskFaultsTest {
   }
 
   @Test
-  void aBitFlipsAtRest() throws IOException {
+  void flipBitCorruptsOneStoredBit() throws IOException {
     Disk disk = simulation.world(A).disk();
     expect("write", disk.open("file", IoQueue.LOG), filled(3, 1));
     simulation.run(Duration.ofSeconds(1));
@@ -162,7 +162,7 @@ class DiskFaultsTest {
   }
 
   @Test
-  void aBadSectorIsReadAgainOnceItIsWritten() throws IOException {
+  void aBadSectorIsUnreadableUntilItIsRewritten() throws IOException {
     Disk disk = simulation.world(A).disk();
     DiskFile file = disk.open("file", IoQueue.LOG);
     expect("w", file, filled(2000, 7));
@@ -179,7 +179,7 @@ class DiskFaultsTest {
 
   /** The next process reads what this one wrote, synced or not. */
   @Test
-  void aKilledProcessLosesNothingUntilThePowerFails() throws IOException {
+  void unsyncedWritesSurviveAProcessKillButNotAPowerFailure() throws IOException {
     simulation.disk(A).settings(DiskSettings.HEALTHY.withSurvival(0));
     DiskFile file = simulation.world(A).disk().open("file", IoQueue.LOG);
     file.write(0, filled(1000, 1), failure -> {});
@@ -195,7 +195,7 @@ class DiskFaultsTest {
 
   /** After a sync has failed, the next one succeeds and stores only what was written since. */
   @Test
-  void aSecondSyncIsNoRemedy() throws IOException {
+  void retryingAFailedFsyncDoesNotPersistTheLostWrites() throws IOException {
     simulation.disk(A).settings(DiskSettings.HEALTHY.withSurvival(0));
     DiskFile file = simulation.world(A).disk().open("file", IoQueue.LOG);
     file.write(0, filled(8192, 1), failure -> {});

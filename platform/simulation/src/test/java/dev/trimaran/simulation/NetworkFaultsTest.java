@@ -48,7 +48,7 @@ class NetworkFaultsTest {
   }
 
   @Test
-  void losesAsOftenAsTold() {
+  void dropsFramesWithTheConfiguredProbability() {
     assertThat(sendAll(LinkSettings.CALM.withLoss(0.25)))
         .hasSizeBetween(1350, 1650)
         .isSorted()
@@ -56,19 +56,19 @@ class NetworkFaultsTest {
   }
 
   @Test
-  void doublesAsOftenAsTold() {
+  void duplicatesFramesWithTheConfiguredProbability() {
     assertThat(sendAll(LinkSettings.CALM.withDuplication(0.25))).hasSizeBetween(2350, 2650);
   }
 
   @Test
-  void reordersOnlyWhenTold() {
+  void reordersFramesOnlyWhenConfigured() {
     assertThat(sendAll(LinkSettings.CALM)).hasSize(FRAMES).isSorted();
     List<Integer> reordered = sendAll(LinkSettings.CALM.withReordering(0.5));
     assertThat(reordered).hasSize(FRAMES).isNotEqualTo(reordered.stream().sorted().toList());
   }
 
   @Test
-  void aCutLosesWhatIsUnderWay() {
+  void aPartitionDropsFramesInFlight() {
     Simulation simulation = new Simulation(9);
     simulation.at(Duration.ZERO, () -> simulation.network().isolate(B));
     assertThat(sendAll(simulation, LinkSettings.CALM)).isEmpty();

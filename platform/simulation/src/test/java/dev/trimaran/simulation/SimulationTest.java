@@ -65,7 +65,7 @@ class SimulationTest {
   }
 
   @Test
-  void aCutIsSilentAndOneWay() {
+  void aOneWayPartitionSilentlyDropsFramesInOneDirection() {
     World a = open(A);
     World b = open(B);
     simulation.network().cutOneWay(A, B);
@@ -80,7 +80,7 @@ class SimulationTest {
   }
 
   @Test
-  void peersOfACrashedNodeAreTold() {
+  void peersOfACrashedNodeAreNotified() {
     World a = open(A);
     open(B);
     simulation.crash(B);

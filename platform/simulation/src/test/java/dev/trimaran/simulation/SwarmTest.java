@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class SwarmTest {
 
   @Test
-  void aSeedDrawsItsSwarm() {
+  void theSeedDeterminesTheFaultConfiguration() {
     Set<Swarm> drawn = new HashSet<>();
     for (long seed = 0; seed < 50; seed++) {
       Swarm swarm = Swarm.draw(new SeededRandomness(seed));

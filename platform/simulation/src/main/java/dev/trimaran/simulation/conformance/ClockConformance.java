@@ -26,7 +26,7 @@ public abstract class ClockConformance {
   }
 
   @Test
-  void bothClocksSeeTimePass() {
+  void monotonicAndWallClockTimeBothAdvance() {
     long nanos = clock().nanoTime();
     long millis = clock().currentTimeMillis();
     pass(Duration.ofMillis(20));
@@ -35,7 +35,7 @@ public abstract class ClockConformance {
   }
 
   @Test
-  void wallTimeIsOfThisCentury() {
+  void wallClockTimeIsAfterTheStartOf2020() {
     assertThat(clock().currentTimeMillis()).isGreaterThan(1_577_836_800_000L);
   }
 }

@@ -108,7 +108,7 @@ public abstract class DiskConformance {
   }
 
   @Test
-  void leavesTheBufferOfTheCallerAlone() throws IOException {
+  void aWriteDoesNotChangeTheBufferPosition() throws IOException {
     DiskFile file = disk().open("file", IoQueue.LOG);
     ByteBuffer data = bytes("xhellox").position(1).limit(6);
     file.write(0, data, recordAs("write"));
@@ -126,7 +126,7 @@ public abstract class DiskConformance {
   }
 
   @Test
-  void zerosReplaceWhatWasThereAndMakeRoom() throws IOException {
+  void writeZerosOverwritesDataAndExtendsTheFile() throws IOException {
     DiskFile file = disk().open("file", IoQueue.LOG);
     file.write(0, bytes("abcd"), recordAs("write"));
     file.writeZeros(1, 20_000, recordAs("zeros"));
@@ -137,7 +137,7 @@ public abstract class DiskConformance {
   }
 
   @Test
-  void whatIsWrittenAgainIsAsItWas() throws IOException {
+  void rewritingARangePreservesItsContent() throws IOException {
     byte[] large = new byte[700_001];
     for (int i = 0; i < large.length; i++) {
       large[i] = (byte) (i * 31 + i / 1000);
@@ -167,7 +167,7 @@ public abstract class DiskConformance {
   }
 
   @Test
-  void largeWritesAreWhole() throws IOException {
+  void largeWritesAreStoredCompletely() throws IOException {
     byte[] large = new byte[3_000_001];
     for (int i = 0; i < large.length; i++) {
       large[i] = (byte) (i * 31 + i / 1000);
@@ -221,7 +221,7 @@ public abstract class DiskConformance {
   }
 
   @Test
-  void deletesAndDeletesAgain() throws IOException {
+  void deleteIsIdempotent() throws IOException {
     writeAndSync("file", "x");
     assertThat(disk().exists("file")).isTrue();
     disk().delete("file", IoQueue.BULK, recordAs("delete"));
@@ -245,7 +245,7 @@ public abstract class DiskConformance {
   }
 
   @Test
-  void pathsStayInside() {
+  void rejectsPathsOutsideTheDataDirectory() {
     for (String path : List.of("../x", "a/../../x", "/etc/passwd", "a/..", "")) {
       assertThatThrownBy(() -> openFile(path))
           .as(path)

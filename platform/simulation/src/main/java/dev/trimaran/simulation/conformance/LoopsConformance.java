@@ -67,7 +67,7 @@ public abstract class LoopsConformance {
   }
 
   @Test
-  void pollsSoonAndThenWhenDue() {
+  void pollsAfterStartingAndThenWhenDue() {
     CountingPoller poller = new CountingPoller(now -> now + 5 * NANOS_PER_MILLI);
     Loop loop = start(poller);
     await(() -> poller.count() >= 4);

@@ -113,7 +113,7 @@ public abstract class NetworkConformance {
   }
 
   @Test
-  void joinsPartsAndLeavesThemAlone() {
+  void joinsBuffersIntoOneFrameWithoutConsumingThem() {
     opened(A);
     Recorder b = opened(B);
     ByteBuffer first = bytes("xhe").position(1);
@@ -138,7 +138,7 @@ public abstract class NetworkConformance {
   }
 
   @Test
-  void keepsManyFramesWholeAmongThreeNodes() {
+  void deliversManyFramesToTwoPeersWithoutLossOrDuplicates() {
     Recorder a = opened(A);
     Recorder b = opened(B);
     opened(C);
@@ -152,7 +152,7 @@ public abstract class NetworkConformance {
   }
 
   @Test
-  void hintsThatAPeerIsGone() {
+  void reportsAStoppedPeerAsUnreachable() {
     Recorder a = opened(A);
     Recorder b = opened(B);
     send(A, B, bytes("x"));
@@ -164,7 +164,7 @@ public abstract class NetworkConformance {
   }
 
   @Test
-  void anUnknownNodeIsNotReached() {
+  void sendingToAnUnknownNodeFails() {
     opened(A);
     assertThat(network(A).send(new NodeId(99), bytes("x"))).isFalse();
   }
@@ -205,13 +205,13 @@ public abstract class NetworkConformance {
   }
 
   @Test
-  void isOpenedOnce() {
+  void cannotBeOpenedTwice() {
     opened(A);
     assertThatThrownBy(() -> opened(A)).isInstanceOf(IllegalArgumentException.class);
   }
 
   @Test
-  void aClosedNetworkIsSilent() {
+  void aClosedNetworkRejectsSends() {
     Recorder a = opened(A);
     opened(B);
     send(B, A, bytes("x"));

@@ -24,7 +24,7 @@ public abstract class RandomnessConformance {
   }
 
   @Test
-  void largeBoundsAreReached() {
+  void nextIntSupportsTheLargestAndSmallestBounds() {
     int bound = Integer.MAX_VALUE;
     int above = 0;
     for (int i = 0; i < 1_000; i++) {
@@ -61,7 +61,7 @@ public abstract class RandomnessConformance {
   }
 
   @Test
-  void boundsArePositive() {
+  void rejectsANonPositiveBound() {
     assertThatThrownBy(() -> randomness().nextInt(0)).isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> randomness().nextInt(-1)).isInstanceOf(IllegalArgumentException.class);
   }

@@ -37,7 +37,7 @@ class DecoratorTest {
   private final Simulation simulation = new Simulation(3);
 
   @Test
-  void aBufferChangedInFlightIsFound() throws IOException {
+  void detectsABufferModifiedDuringAWrite() throws IOException {
     DiskFile file = asserting().open("file", IoQueue.LOG);
     ByteBuffer data = ByteBuffer.allocate(8);
     file.write(0, data, failure -> {});
@@ -48,7 +48,7 @@ class DecoratorTest {
   }
 
   @Test
-  void aClosedFileAndAnUnsyncedRenameAreFound() throws IOException {
+  void detectsUseOfAClosedFileAndARenameBeforeFsync() throws IOException {
     Disk disk = asserting();
     DiskFile file = disk.open("file", IoQueue.LOG);
     file.write(0, ByteBuffer.allocate(1), failure -> {});
@@ -61,7 +61,7 @@ class DecoratorTest {
   }
 
   @Test
-  void aFrameChangedAfterItWasSentIsFound() {
+  void detectsAFrameModifiedAfterItWasSent() {
     AssertingNetwork network = new AssertingNetwork(simulation.world(A).network());
     assertThatThrownBy(() -> network.send(B, ByteBuffer.allocate(1)))
         .isInstanceOf(InvariantViolation.class);
@@ -74,7 +74,7 @@ class DecoratorTest {
   }
 
   @Test
-  void aCrankyDiskFailsAndKeepsFailing() throws IOException {
+  void writesKeepFailingAfterTheFirstInjectedDiskFault() throws IOException {
     Disk disk = new CrankyDisk(simulation.world(A).disk(), simulation.randomness(), 0.1);
     List<Boolean> failed = new ArrayList<>();
     DiskFile file = openWhatever(disk);
@@ -87,7 +87,7 @@ class DecoratorTest {
   }
 
   @Test
-  void aCrankyNetworkRefusesLosesAndDoubles() {
+  void injectedNetworkFaultsRejectDropAndDuplicateFrames() {
     Network network =
         new CrankyNetwork(simulation.world(A).network(), simulation.randomness(), 0.3);
     Counter receiver = new Counter();
@@ -99,7 +99,7 @@ class DecoratorTest {
     }
     simulation.run(Duration.ofSeconds(1));
     assertThat(refused).isBetween(200, 400);
-    // 0.7 accepted, 0.7 of them not swallowed, 1.3 copies of each: 637 of 1000.
+    // 70% are accepted, 70% of those are delivered, 1.3 times each: 637 of 1000.
     assertThat(receiver.frames).isBetween(500, 780);
     network.close();
   }
