@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The hand-encoded appends are what the protocol's own classes read. */
+/** The generated protocol classes can parse the hand-encoded appends. */
 final class RequestFieldsTest {
 
   private static List<byte[]> write(Appends appends, int client) {
@@ -33,7 +33,7 @@ final class RequestFieldsTest {
   }
 
   @Test
-  void aCallExpectsTheLastRevisionAndHasEventsWithIdsOfTheirOwn() throws Exception {
+  void anAppendExpectsTheLastRevisionAndHasUniqueEventIds() throws Exception {
     var appends = new AppendCalls("run", 2, 3, 256);
     List<byte[]> first = write(appends, 1);
     List<byte[]> second = write(appends, 1);
@@ -59,7 +59,7 @@ final class RequestFieldsTest {
   }
 
   @Test
-  void anAppendWithinACallIsWholeAndItsAnswerTellsItsSuccess() throws Exception {
+  void encodesABatchAppendAsOneMessageAndChecksItsResponse() throws Exception {
     var appends = new BatchAppends("run", 2, 3, 256);
     BatchAppendReq first = BatchAppendReq.parseFrom(write(appends, 1).getFirst());
     List<byte[]> messages = write(appends, 1);

@@ -93,7 +93,7 @@ class LoadGeneratorTest {
   }
 
   @Test
-  void countsWhatWasRefused() throws Exception {
+  void countsRejectedCallsAsErrors() throws Exception {
     refuseEvery.set(10);
     try (var generator = new LoadGenerator()) {
       var puts = Puts.inOrder(new KeySpace(100), 1);

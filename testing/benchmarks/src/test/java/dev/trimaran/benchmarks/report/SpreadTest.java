@@ -7,22 +7,22 @@ import org.junit.jupiter.api.Test;
 class SpreadTest {
 
   @Test
-  void theMiddleOfAnOddNumberIsOneOfThem() {
+  void theMedianOfAnOddCountIsTheMiddleValue() {
     assertThat(Spread.of(3, 1, 20)).isEqualTo(new Spread(3, 1, 20, 3));
   }
 
   @Test
-  void theMiddleOfAnEvenNumberIsTheMean() {
+  void theMedianOfAnEvenCountIsTheMeanOfTheMiddleValues() {
     assertThat(Spread.of(1, 3).median()).isEqualTo(2);
   }
 
   @Test
-  void ofNothingItIsNotANumber() {
+  void theMedianOfNoValuesIsNan() {
     assertThat(Spread.of().median()).isNaN();
   }
 
   @Test
-  void theRangeHasTheFormOfItsNumbers() {
+  void formatsTheRangeLikeTheMedian() {
     assertThat(Spread.of(1000, 2000).text()).isEqualTo("1,500 (1,000 to 2,000)");
   }
 

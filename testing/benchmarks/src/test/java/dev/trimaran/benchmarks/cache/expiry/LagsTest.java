@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class LagsTest {
 
   @Test
-  void aLagIsFromTheDeadlineToTheEvent() {
+  void measuresLagFromTheExpiryTimeToTheEvent() {
     Lags lags = Lags.of(new long[] {1_000, 2_000}, new long[] {2_500, 9_000}, 50_000);
 
     assertThat(lags.arrived()).isEqualTo(2);
@@ -16,7 +16,7 @@ class LagsTest {
   }
 
   @Test
-  void aMissingEventIsLateByAllThatWasWaited() {
+  void aMissingEventCountsAsLateUntilTheEndOfTheMeasurement() {
     Lags lags = Lags.of(new long[] {1_000, 2_000}, new long[] {0, 3_000}, 50_000);
 
     assertThat(lags.arrived()).isEqualTo(1);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class LoaderTest {
 
-  /** Takes {@code bytes} on one connection, answers with {@code answer}, tells what it took. */
+  /** Reads {@code bytes} on one connection, replies with {@code answer}, and returns the input. */
   private static CompletableFuture<String> server(ServerSocket socket, int bytes, String answer) {
     var took = new CompletableFuture<String>();
     Thread.ofVirtual()
@@ -61,7 +61,7 @@ class LoaderTest {
   }
 
   @Test
-  void speaksToMemcached() throws IOException {
+  void supportsTheMemcachedProtocol() throws IOException {
     String expected = "set k000 0 3600 12\r\n0000000000..\r\n";
 
     assertThat(load(SetRequests.memcached("k%03d", 12, 3600), 1, expected, "STORED\r\n"))
@@ -69,7 +69,7 @@ class LoaderTest {
   }
 
   @Test
-  void reportsTheFirstRefusal() {
+  void reportsTheFirstErrorReply() {
     String expected = "*3\r\n$3\r\nSET\r\n$4\r\nk000\r\n$12\r\n0000000000..\r\n".repeat(2);
 
     assertThatThrownBy(

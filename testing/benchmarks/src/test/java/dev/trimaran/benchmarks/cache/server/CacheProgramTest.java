@@ -23,18 +23,18 @@ class CacheProgramTest {
           Program.of("one", List.of("one", "--listen", "h:PORT", "--dir", "DIR", "")));
 
   @Test
-  void portAndDirectoryAreFilledIn() {
+  void substitutesThePortAndDirectoryInTheCommandLine() {
     assertThat(PROGRAM.at(17, Path.of("a")).command())
         .containsExactly("one", "--listen", "h:17", "--dir", "a", "");
   }
 
   @Test
-  void itIsDescribedByItsVersionAndItsFlags() {
+  void theDescriptionIncludesTheVersionAndFlags() {
     assertThat(PROGRAM.describe()).isEqualTo("one 1.0: --listen h:PORT --dir DIR \"\"");
   }
 
   @Test
-  void theAnswererAnswersEachRequest() throws Exception {
+  void theStubServerRepliesPongToEveryRequest() throws Exception {
     try (var group = ServerGroup.temporary("test");
         var client = new RespClient(RunningCache.start(CacheProgram.answerer(), group).address())) {
       client.send("SET", "key", "value");
@@ -45,7 +45,7 @@ class CacheProgramTest {
   }
 
   @Test
-  void aMissingCompetitorIsNamedWithItsRemedy() {
+  void reportsAMissingCompetitorWithInstallationAdvice() {
     assertThatThrownBy(() -> CacheProgram.memcached("/no/such/memcached"))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("apt-get install memcached")

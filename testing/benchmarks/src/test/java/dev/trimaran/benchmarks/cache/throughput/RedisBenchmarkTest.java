@@ -14,7 +14,7 @@ class RedisBenchmarkTest {
           + "\"p95_latency_ms\",\"p99_latency_ms\",\"max_latency_ms\"\n";
 
   @Test
-  void readsItsLine() throws IOException {
+  void parsesTheCsvResultLine() throws IOException {
     String csv =
         HEAD
             + "\"MSET (10 keys)\",\"43763.68\",\"17.753\",\"3.248\",\"17.295\",\"31.839\","
@@ -24,14 +24,14 @@ class RedisBenchmarkTest {
   }
 
   @Test
-  void saysWhatItPrintedInPlaceOfAResult() {
+  void reportsTheProgramOutputIfItContainsNoResult() {
     assertThatThrownBy(() -> RedisBenchmark.parse(HEAD + "Connection refused"))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("Connection refused");
   }
 
   @Test
-  void aMissingProgramIsNamedWithItsRemedy() {
+  void reportsAMissingProgramWithInstallationAdvice() {
     assertThatThrownBy(() -> RedisBenchmark.version("/no/such/redis-benchmark"))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("apt-get install redis-tools")
