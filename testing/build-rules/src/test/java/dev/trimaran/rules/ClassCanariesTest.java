@@ -28,59 +28,59 @@ class ClassCanariesTest {
         "NodeThatMeetsServer",
         "StrangerInNoModule"
       })
-  void anImportAgainstTheArrows(String canary) {
+  void rejectsAForbiddenImportBetweenModules(String canary) {
     assertThat(failures(ImportArrows.below(ROOT))).anyMatch(line -> line.contains(canary));
   }
 
   @Test
-  void anImportAlongTheArrows() {
+  void acceptsAnAllowedImportBetweenModules() {
     assertThat(failures(ImportArrows.below(ROOT)))
         .noneMatch(line -> line.contains("server.ServerThatMeetsAll."));
   }
 
   @Test
-  void aCycleOfPackages() {
+  void rejectsAPackageCycle() {
     assertThat(failures(PackageShape.freeOfCycles(ROOT)))
         .anyMatch(line -> line.contains("raft.node.left") && line.contains("raft.node.right"));
   }
 
   @Test
-  void anImportOfTheParent() {
+  void rejectsAnImportOfTheParentPackage() {
     List<String> failures = failures(PackageShape.freeOfParents(ROOT));
     assertThat(failures).singleElement().asString().contains("ChildThatMeetsItsFacade");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"reads", "locks", "starts", "logs", "draws", "reflects", "awaits"})
-  void aCoreThatImportsWhatActs(String canary) {
+  void rejectsACoreThatImportsClassesWithSideEffects(String canary) {
     assertThat(failures(Purity.ofImports(CORE, BASE)))
         .anyMatch(line -> line.contains("ImpureCore." + canary + "("));
   }
 
   @Test
-  void aCoreThatDecides() {
+  void acceptsACoreWithoutSideEffects() {
     assertThat(failures(Purity.ofImports(CORE, BASE)))
         .noneMatch(line -> line.contains("PureCore"))
         .isNotEmpty();
   }
 
   @Test
-  void aCoreThatLooksAtAClock() {
+  void rejectsACoreThatReadsTheClock() {
     assertThat(failures(Purity.ofCalls(CORE))).singleElement().asString().contains("nanoTime");
   }
 
   @Test
-  void aCoreThatIsSynchronized() {
+  void rejectsASynchronizedMethodInACore() {
     assertThat(failures(Purity.ofLocks(CORE))).singleElement().asString().contains("guards");
   }
 
   @Test
-  void aCoreWithStaticState() {
+  void rejectsStaticStateInACore() {
     assertThat(failures(Purity.ofStatics(CORE))).singleElement().asString().contains("COUNT");
   }
 
   @Test
-  void aBaseWithAThread() {
+  void rejectsStartingAThreadInTheBaseModule() {
     assertThat(failures(Purity.ofBase(BASE)))
         .isNotEmpty()
         .allMatch(line -> line.contains("BaseThatStartsAThread"));

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The class files of all modules keep the rules. */
+/** The class files of all modules follow the rules. */
 @Tag("slow")
 class ClassTreeTest {
 
@@ -38,7 +38,7 @@ class ClassTreeTest {
   }
 
   @Test
-  void importsFollowTheArrows() {
+  void modulesImportOnlyTheirAllowedDependencies() {
     ImportArrows.below(ROOT).check(classes);
   }
 
@@ -53,13 +53,13 @@ class ClassTreeTest {
   }
 
   @Test
-  void coresImportNothingThatActs() {
+  void coresImportNoClassesWithSideEffects() {
     CORES.forEach(
         core -> Purity.ofImports(core, BASE, CORES.toArray(String[]::new)).check(classes));
   }
 
   @Test
-  void coresCallNothingThatActs() {
+  void coresCallNoMethodsWithSideEffects() {
     CORES.forEach(core -> Purity.ofCalls(core).check(classes));
   }
 

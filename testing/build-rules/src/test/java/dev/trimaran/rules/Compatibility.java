@@ -22,14 +22,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javassist.CtClass;
 
-/** Compares two jars of class files as a program sees them that was written against the first. */
+/** Checks whether a program written against one jar is compatible with another jar. */
 final class Compatibility {
 
   private final List<String> breaks = new ArrayList<>();
 
   private Compatibility() {}
 
-  /** Why such a program no longer runs, or no longer compiles. */
+  /** Returns the changes that stop such a program from running or compiling. */
   static List<String> breaks(byte[] released, byte[] present) {
     JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
     options.setAccessModifier(AccessModifier.PROTECTED);
@@ -86,7 +86,7 @@ final class Compatibility {
         .forEach(change -> breaks.add(name + ": " + change.getType()));
   }
 
-  /** A {@code switch} over a sealed type names all its variants, and has no answer to a new one. */
+  /** An exhaustive {@code switch} over a sealed type breaks when a variant is added. */
   private void variants(String name, JApiClass type) {
     List<String> known = permitted(type.getOldClass());
     permitted(type.getNewClass()).stream()

@@ -17,9 +17,9 @@ import org.xml.sax.InputSource;
 import org.xml.sax.SAXException;
 
 /**
- * Where a pom gives a library, a plugin or an annotation processor its version, the comment before
- * it says what it is for. One comment is enough for neighbours of one group. Maven's own plugins
- * need none.
+ * Wherever a POM sets the version of a library, plugin or annotation processor, a preceding comment
+ * must state its purpose. Adjacent artifacts of one group may share a comment. Maven's own plugins
+ * are exempt.
  */
 final class Dependencies {
 
@@ -29,7 +29,7 @@ final class Dependencies {
 
   private Dependencies() {}
 
-  /** What has a version in {@code pom} and no reason. */
+  /** Returns the artifacts that have a version in {@code pom} but no explanatory comment. */
   static List<String> unexplained(String pom) {
     List<String> found = new ArrayList<>();
     var elements = parse(pom).getElementsByTagName("*");

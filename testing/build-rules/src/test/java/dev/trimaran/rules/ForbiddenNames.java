@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** No package and no class is named for being a drawer: impl, util, common, helper, manager. */
+/** Forbids vague package and class names: impl, util, common, helper, manager. */
 final class ForbiddenNames implements SourceRule {
 
   private static final List<String> BANNED =

@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * The text of the tree is about the project alone: no directory of somebody's machine, no private
- * host, no ticket number, no signature of a tool.
+ * Forbids text unrelated to the project: local directories, private hosts, ticket numbers and tool
+ * signatures.
  */
 final class ForbiddenText {
 
@@ -27,7 +27,7 @@ final class ForbiddenText {
 
   private ForbiddenText() {}
 
-  /** What breaks the rule in {@code text}, one sentence for each line and pattern. */
+  /** Returns the violations in {@code text}, one sentence for each line and pattern. */
   static List<String> violations(String path, String text) {
     List<String> found = new ArrayList<>();
     List<String> lines = text.lines().toList();

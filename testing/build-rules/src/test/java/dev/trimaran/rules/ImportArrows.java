@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Who may import whom. A module that the table does not name is refused. */
+/** The allowed imports between modules. A module that is missing from the table is rejected. */
 final class ImportArrows {
 
   /** Modules by package below the root, and the modules each may import besides itself. */

@@ -12,7 +12,7 @@ final class NullMarkedPackages {
 
   private NullMarkedPackages() {}
 
-  /** The packages of {@code files} that do not, as {@code module: package}. */
+  /** Returns the packages of {@code files} that violate the rule, as {@code module: package}. */
   static Set<String> missing(Collection<SourceFile> files) {
     Set<String> packages = new TreeSet<>();
     for (SourceFile file : files) {

@@ -18,8 +18,8 @@ final class PackageShape {
   }
 
   /**
-   * A package above another is the other's facade. The package {@code base} is none: it imports
-   * nothing of the project, and is the leaf that holds the words of all.
+   * A parent package is the facade of its subpackages. The exception is {@code base}, which imports
+   * nothing from the project and holds the shared value types.
    */
   static ArchRule freeOfParents(String root) {
     return ArchRuleDefinition.classes()

@@ -51,7 +51,7 @@ class PortabilityCanariesTest {
         "new b.Server()",
         "new b.Resource()"
       })
-  void aQuickTestNeedsAGuard(String code) {
+  void aNonPortableQuickTestNeedsAnOperatingSystemCondition(String code) {
     String test = " @Test void m() { " + code + "; } }";
     assertThat(violations("class ATest {" + test)).isNotEmpty();
     assertThat(violations("@Tag(\"seeded\") class ATest {" + test)).isNotEmpty();

@@ -172,7 +172,7 @@ final class PublicApi {
     return member.findAttribute(Attributes.signature()).map(it -> it.signature().stringValue());
   }
 
-  /** The class without what nobody outside can call. */
+  /** Returns the class without the members that external code cannot call. */
   private static byte[] signatures(byte[] type) {
     ClassFile files =
         ClassFile.of(

@@ -53,7 +53,7 @@ class PublicApiTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0"})
-  void nothingThatProgramsUseIsGone(String release) throws IOException {
+  void thePublicApiIsCompatibleWithEachRelease(String release) throws IOException {
     Path jar = RELEASED.resolve(release).resolve("api.jar");
     try (ZipFile zip = new ZipFile(jar.toFile())) {
       Set<String> released = zip.stream().map(ZipEntry::getName).collect(Collectors.toSet());
@@ -86,7 +86,7 @@ class PublicApiTest {
   }
 
   @Test
-  void whatBreaksAProgramIsFound() throws IOException {
+  void detectsBreakingApiChanges() throws IOException {
     String name = Before.class.getName();
     assertThat(Compatibility.breaks(canary(Before.class), canary(Latest.class)))
         .containsExactlyInAnyOrder(
@@ -106,7 +106,7 @@ class PublicApiTest {
     for (Class<?> part : Stream.concat(Stream.of(type), Stream.of(type.getClasses())).toList()) {
       String file = part.getName().replace('.', '/') + ".class";
       try (InputStream bytes = requireNonNull(ClassLoader.getSystemResourceAsStream(file))) {
-        // Both names have the same length, so a class file stays one.
+        // Both names have the same length, so the class file stays valid.
         String renamed = new String(bytes.readAllBytes(), ISO_8859_1).replace("Latest", "Before");
         files.put(file.replace("Latest", "Before"), renamed.getBytes(ISO_8859_1));
       }

@@ -76,9 +76,9 @@ final class Purity {
   private Purity() {}
 
   /**
-   * Classes below {@code core} use the JDK above, themselves and of {@code base} the words, the
-   * codec, and randomness that is handed in: the one port that acts on nothing. They may also use
-   * {@code otherCores}, which this rule checks separately.
+   * Classes below {@code core} may use the JDK packages listed above, each other, and three parts
+   * of {@code base}: the value types, the codec, and injected randomness, which is the only port
+   * without side effects. They may also use {@code otherCores}, which this rule checks separately.
    */
   static ArchRule ofImports(String core, String base, String... otherCores) {
     return ArchRuleDefinition.noClasses()
@@ -109,7 +109,7 @@ final class Purity {
             });
   }
 
-  /** Classes below {@code core} neither read a clock nor wait nor look around. */
+  /** Classes below {@code core} do not read a clock, block or inspect their environment. */
   static ArchRule ofCalls(String core) {
     return ArchRuleDefinition.noClasses()
         .that()
@@ -134,7 +134,7 @@ final class Purity {
         .haveModifier(JavaModifier.SYNCHRONIZED);
   }
 
-  /** Fields of a core's classes are its own: nothing static changes. */
+  /** The classes of a core have no mutable static state. */
   static ArchRule ofStatics(String core) {
     return ArchRuleDefinition.fields()
         .that()

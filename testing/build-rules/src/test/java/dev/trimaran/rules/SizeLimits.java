@@ -92,7 +92,7 @@ final class SizeLimits implements SourceRule {
           || (inInterface && !modifiers.contains(Modifier.PRIVATE));
     }
 
-    /** Its parameters are chosen where it is declared; if that is here, the rule holds there. */
+    /** An override inherits its parameters, so the rule applies to the original declaration. */
     private static boolean isOverride(MethodTree method) {
       return method.getModifiers().getAnnotations().stream()
           .anyMatch(annotation -> annotation.getAnnotationType().toString().equals("Override"));

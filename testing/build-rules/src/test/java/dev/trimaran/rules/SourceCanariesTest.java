@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each rule on sources refuses what it is for, and lets its neighbour at the limit pass. */
+/** Each source rule rejects a violation, and accepts similar code that is just within the limit. */
 @Tag("slow")
 class SourceCanariesTest {
 
@@ -16,21 +16,21 @@ class SourceCanariesTest {
   private static final String TEST = "raft/core/src/test/java/dev/trimaran/raft/core/ATest.java";
 
   @Test
-  void aFileTooLong() {
+  void rejectsAFileThatIsTooLong() {
     String text = "class A {}\n" + "//\n".repeat(SizeLimits.FILE_LINES - 1);
     assertThat(sizes(text)).isEmpty();
     assertThat(sizes(text + "//\n")).singleElement().asString().contains("601 lines in a file");
   }
 
   @Test
-  void aLineTooLong() {
+  void rejectsALineThatIsTooLong() {
     String text = "//" + "x".repeat(SizeLimits.LINE_COLUMNS - 2);
     assertThat(sizes(text + "\nclass A {}")).isEmpty();
     assertThat(sizes(text + "x\nclass A {}")).singleElement().asString().contains("111 columns");
   }
 
   @Test
-  void aMethodTooLong() {
+  void rejectsAMethodThatIsTooLong() {
     String body = "    int x;\n".repeat(SizeLimits.METHOD_LINES - 2);
     assertThat(sizes("class A {\n  void m() {\n" + body + "  }\n}\n")).isEmpty();
     assertThat(sizes("class A {\n  void m() {\n" + body + "    ;\n  }\n}\n"))
@@ -40,7 +40,7 @@ class SourceCanariesTest {
   }
 
   @Test
-  void tooManyParameters() {
+  void rejectsTooManyParameters() {
     String five = "int a, int b, int c, int d, int e";
     String six = five + ", int f";
     String eight = six + ", int g, int h";
@@ -69,7 +69,7 @@ class SourceCanariesTest {
         "class Outer { interface PeerManager {} }",
         "record RingHelper() {}"
       })
-  void aNameThatSaysNothing(String text) {
+  void rejectsVagueClassAndPackageNames(String text) {
     assertThat(new ForbiddenNames().violations(SourceFile.of(CORE, text))).hasSize(1);
   }
 
@@ -80,7 +80,7 @@ class SourceCanariesTest {
         "class A { void m() { System.err.println(); } }",
         "class A { void m(Exception e) { e.printStackTrace(); } }"
       })
-  void aLibraryThatPrints(String text) {
+  void rejectsConsoleOutputInALibrary(String text) {
     assertThat(new ForbiddenCode().violations(SourceFile.of(CORE, text))).hasSize(1);
     assertThat(new ForbiddenCode().violations(SourceFile.of("cli/src/main/java/A.java", text)))
         .isEmpty();
@@ -100,19 +100,19 @@ class SourceCanariesTest {
         "@Tag(\"seedd\") class A {}",
         "@Disabled class A {}"
       })
-  void aTestThatBreaksAConvention(String text) {
+  void rejectsATestThatBreaksAConvention(String text) {
     assertThat(new TestConventions().violations(SourceFile.of(TEST, text))).hasSize(1);
     assertThat(new TestConventions().violations(SourceFile.of(CORE, text))).isEmpty();
   }
 
   @Test
-  void aCoreThatLocks() {
+  void rejectsASynchronizedBlockInACore() {
     String text = "class A { void m() { synchronized (this) {} } }";
     assertThat(new ForbiddenCode().violations(SourceFile.of(CORE, text))).hasSize(1);
   }
 
   @Test
-  void aPackageWithoutDescriptionOrNullMark() {
+  void rejectsAPackageWithoutJavadocOrNullMarked() {
     SourceFile type = SourceFile.of("io/src/main/java/a/A.java", "package a; class A {}");
     String info = "io/src/main/java/a/package-info.java";
     SourceFile good = SourceFile.of(info, "/** For a. */\n@NullMarked package a;");
@@ -134,19 +134,19 @@ class SourceCanariesTest {
         "Ticket #12",
         "Co-Authored-By: somebody"
       })
-  void aTextAboutSomethingElse(String text) {
+  void rejectsTextUnrelatedToTheProject(String text) {
     assertThat(ForbiddenText.violations("README.md", text)).hasSize(1);
   }
 
   @Test
-  void aLinkThatLeadsNowhere() {
+  void rejectsALinkToAMissingFile() {
     String text = "[a](gone.md) [b](here.md#part) [c](https://example.org/x) [d](gone.md#part)";
     assertThat(DocLinks.broken("p.md", text, "here.md"::equals))
         .containsExactly("p.md: gone.md", "p.md: gone.md");
   }
 
   @Test
-  void aLinkToAHeadingThatDoesNotExist() {
+  void rejectsALinkToAMissingHeading() {
     String text = "# Top\n[a](#top) [b](#old) [c](q.md#redis-70-and-info) [d](q.md#comment)";
     String other = "## Redis 7.0, and `INFO`\n```sh\n# comment\n```\n";
     assertThat(DocLinks.brokenAnchors("p.md", text, _ -> other))
@@ -154,7 +154,7 @@ class SourceCanariesTest {
   }
 
   @Test
-  void aDependencyWithoutAReason() {
+  void rejectsADependencyWithoutAnExplanatoryComment() {
     String pom =
         """
         <project>

@@ -32,7 +32,7 @@ record SourceFile(String path, String text, CompilationUnitTree unit, SourcePosi
     return parse(Map.of(path, text)).getFirst();
   }
 
-  /** Parses texts by path, in one run of the compiler: each run holds on to megabytes. */
+  /** Parses texts by path in one compiler run, because each run retains megabytes. */
   static List<SourceFile> parse(Map<String, String> texts) {
     List<InMemory> files =
         texts.entrySet().stream().map(e -> new InMemory(e.getKey(), e.getValue())).toList();

@@ -6,6 +6,6 @@ import java.util.List;
 @FunctionalInterface
 interface SourceRule {
 
-  /** What the file breaks, one sentence each that starts with the place; empty when nothing. */
+  /** Returns one sentence for each violation in the file, starting with its location. */
   List<String> violations(SourceFile file);
 }

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The files of the project, without what builds and editors leave behind. */
+/** The files of the project, excluding build output and editor files. */
 final class SourceTree {
 
   private static final Set<String> SKIPPED =
@@ -58,7 +58,7 @@ final class SourceTree {
     return files;
   }
 
-  /** The Java sources, generated ones not among them, parsed. */
+  /** Returns the parsed Java sources, excluding generated sources. */
   static List<SourceFile> sources() throws IOException {
     Path root = root();
     Map<String, String> texts = new TreeMap<>();

@@ -14,11 +14,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The sources of the whole tree keep the rules. */
+/** All sources in the repository follow the rules. */
 @Tag("slow")
 class SourceTreeTest {
 
-  /** A foreign text, the rule itself and its canaries. */
+  /** Third-party text, the rule itself and its canaries. */
   private static final Set<String> EXEMPT =
       Set.of("LICENSE", "ForbiddenText.java", "SourceCanariesTest.java");
 
@@ -31,17 +31,17 @@ class SourceTreeTest {
   }
 
   @Test
-  void sizes() {
+  void sourcesStayWithinTheSizeLimits() {
     assertThat(violations(new SizeLimits())).isEmpty();
   }
 
   @Test
-  void names() {
+  void sourcesUseNoForbiddenNames() {
     assertThat(violations(new ForbiddenNames())).isEmpty();
   }
 
   @Test
-  void habits() {
+  void sourcesContainNoForbiddenCode() {
     assertThat(violations(new ForbiddenCode())).isEmpty();
   }
 
@@ -77,14 +77,14 @@ class SourceTreeTest {
         found.addAll(
             ForbiddenText.violations(root.relativize(file).toString(), Files.readString(file)));
       } catch (CharacterCodingException _) {
-        // Not a text.
+        // Not a text file.
       }
     }
     assertThat(found).isEmpty();
   }
 
   @Test
-  void linksLeadSomewhere() throws IOException {
+  void documentationLinksResolve() throws IOException {
     List<String> broken = new ArrayList<>();
     for (Path page : SourceTree.files()) {
       if (page.toString().endsWith(".md")) {

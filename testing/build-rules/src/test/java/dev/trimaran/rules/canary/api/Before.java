@@ -2,7 +2,7 @@ package dev.trimaran.rules.canary.api;
 
 import java.util.List;
 
-/** What programs were written against. */
+/** The old version of an API. */
 public sealed interface Before {
 
   static List<String> names() {

@@ -2,7 +2,7 @@ package dev.trimaran.rules.canary.api;
 
 import java.util.List;
 
-/** What became of it. */
+/** The new version of the API, with breaking changes. */
 public sealed interface Latest {
 
   static List<Integer> names() {

@@ -1,4 +1,4 @@
 package dev.trimaran.rules.canary.base;
 
-/** A word that all may import, its own child too. */
+/** A shared type that any package may import, including a subpackage. */
 public record Word() {}
