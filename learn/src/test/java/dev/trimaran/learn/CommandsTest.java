@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The verbs, as a learner uses them. */
+/** The subcommands, as a learner uses them. */
 @Tag("slow")
 class CommandsTest {
 
@@ -82,7 +82,7 @@ class CommandsTest {
   }
 
   @Test
-  void mistakesEndInOneClearMessage() throws IOException {
+  void usageErrorsProduceOneClearMessage() throws IOException {
     assertThat(expect(1, "check", "--dir", scratch)).contains("there is no exercise");
     assertThat(expect(2, "init", 17, scratch)).contains("the weeks are 1 to 12");
     Files.writeString(scratch.resolve("thesis.txt"), "mine");
@@ -97,7 +97,7 @@ class CommandsTest {
   }
 
   @Test
-  void aHuntIsPosedAndJudged() {
+  void huntPrintsAPuzzleAndChecksTheAnswer() {
     Path trace = scratch.resolve("hunt.ndjson");
     assertThat(expect(0, "hunt", 1, "--trace", trace))
         .contains("Which rule")

@@ -56,8 +56,8 @@ class DiagnosisTest {
           check | prev > log.lastIndex() | false | termAt() threw IllegalArgumentException
           stand | term++; | term = leader.value(); | your code threw NullPointerException
           """)
-  void aRaftMistakeIsNamed(String step, String text, String replacement, String expected)
-      throws Exception {
+  void theDiagnosisIdentifiesARaftMistake(
+      String step, String text, String replacement, String expected) throws Exception {
     String source = Variant.edited(Variant.solution(4, "lab"), text, replacement);
     assertThat(report(grade(Lab.step(Course.week(4), step), "MyRaft", source))).contains(expected);
   }

@@ -54,12 +54,12 @@ class GraderTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> eachVariantGetsItsVerdict() {
+  Stream<DynamicTest> eachSolutionVariantGetsItsExpectedVerdict() {
     return judged(variant -> !variant.isUnusualRaft());
   }
 
   @TestFactory
-  Stream<DynamicTest> unusualRaftsPass() {
+  Stream<DynamicTest> unusualButCorrectRaftSolutionsPass() {
     return judged(Variant::isUnusualRaft);
   }
 
@@ -105,7 +105,8 @@ class GraderTest {
     "commits an old entry by its copies, Commit in Own Term",
     "never goes back after a refusal, Commands Are Committed"
   })
-  void theSeedsAloneFind(String title, String rule) throws ClassNotFoundException {
+  void randomFaultsDetectWrongSolutionsWithoutTheExamples(String title, String rule)
+      throws ClassNotFoundException {
     Variant wrong =
         VARIANTS.stream().filter(v -> v.title().equals(title)).findFirst().orElseThrow();
     Step step =

@@ -93,7 +93,8 @@ class OptionalExercisesTest {
     "ignores the outgoing voters, split, Overlapping Quorums"
   })
   @Tag("variants")
-  void theClustersAloneFind(String title, String step, String rule) throws Exception {
+  void clusterSimulationsDetectWrongSolutionsWithoutTheExamples(
+      String title, String step, String rule) throws Exception {
     Variant variant =
         Variant.all().stream().filter(each -> each.title().equals(title)).findFirst().orElseThrow();
     Path file = directory.resolve(variant.className().replace('.', '/') + ".java");

@@ -13,7 +13,7 @@ class SolutionsTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
   @Tag("slow")
-  void theRightSolutionPasses(int week) throws ClassNotFoundException {
+  void theReferenceSolutionPasses(int week) throws ClassNotFoundException {
     Class<?> solution =
         Class.forName("dev.trimaran.learn.solutions." + Course.week(week).exercise());
     assertThat(Lab.steps(week)).isNotEmpty().doesNotHaveDuplicates();

@@ -21,12 +21,12 @@ record Variant(String className, int week, String step, String rule, String titl
 
   private static final Pattern TOKEN = Pattern.compile("\\.\\.\\.|\\w+|\\S");
 
-  /** Whether it is right, and passes the steps of all four weeks, which takes seconds. */
+  /** Whether this is a correct Raft, which takes seconds to pass the steps of all four weeks. */
   boolean isUnusualRaft() {
     return week == 4 && step.equals("passes");
   }
 
-  /** The right solution of a week, in another package. */
+  /** The reference solution of a week, in another package. */
   static String solution(int week, String packageName) throws IOException {
     String name = Course.week(week).exercise();
     return Files.readString(Path.of("src/test/java/dev/trimaran/learn/solutions", name + ".java"))
@@ -54,7 +54,7 @@ record Variant(String className, int week, String step, String rule, String titl
     return all;
   }
 
-  /** Replaces the first place that has this text, with any spaces. */
+  /** Replaces the first occurrence of this text, ignoring differences in whitespace. */
   static String edited(String source, String text, String replacement) {
     String pattern =
         TOKEN

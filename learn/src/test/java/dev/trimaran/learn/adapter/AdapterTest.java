@@ -34,8 +34,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What the grader's own cluster lacks: the real node with its log and snapshot files, on simulated
- * ports. The bits of {@code learners} say which of three nodes run the learner's Raft.
+ * Runs the real node with its log and snapshot files on simulated ports, which the grader's own
+ * cluster does not cover. The bits of {@code learners} say which of three nodes run the learner's
+ * Raft.
  */
 class AdapterTest {
 
@@ -46,7 +47,7 @@ class AdapterTest {
       new NodeLimits(
           4096, 1000, 1000, 5000, 1000, 4096, Duration.ofSeconds(5), Duration.ofSeconds(2));
 
-  /** Keeps every command, so that loss, repetition and disorder show. */
+  /** Records every command, to detect loss, duplication and reordering. */
   private static final class Lines implements StateMachine {
     final StringBuilder text = new StringBuilder();
     int restores;
@@ -146,7 +147,7 @@ class AdapterTest {
     }
   }
 
-  /** A linearizable read on each node sees all that was acknowledged. */
+  /** A linearizable read on each node sees every acknowledged write. */
   private void expectEverything() {
     simulation.run(Duration.ofSeconds(10));
     machines.forEach((id, machine) -> {
@@ -177,7 +178,7 @@ class AdapterTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0b001, 0b100, 0b111})
-  void aVoterThatLostItsDiskCountsAgain(int mask) throws IOException {
+  void aVoterThatLostItsDiskRecoversAndCountsTowardAQuorum(int mask) throws IOException {
     startLedByFirst(mask);
     write(FIRST, 50);
     simulation.crash(IDS.getLast());
@@ -191,7 +192,7 @@ class AdapterTest {
   }
 
   @Test
-  void aLeaderThatIsCutOffAnswersNoReadAndStepsDown() throws IOException {
+  void aPartitionedLeaderFailsReadsAndStepsDown() throws IOException {
     startLedByFirst(0b001);
     simulation.network().isolate(FIRST);
     CompletableFuture<Long> read = node(FIRST).readIndex();

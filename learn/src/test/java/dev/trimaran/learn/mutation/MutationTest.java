@@ -58,7 +58,7 @@ class MutationTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> everySurvivorIsHarmless() {
+  Stream<DynamicTest> everySurvivingMutantIsListedAsHarmless() {
     assertThat(RERUN).as("mutate.rerun").isIn("all", "survivors", "unlisted");
     List<String> all = weeks().map(Week::exercise).distinct().toList();
     String[] selected = System.getProperty("mutate", String.join(",", all)).split(",", -1);
