@@ -170,7 +170,7 @@ class GossipRulesTest {
   }
 
   @Test
-  void aRelayReturnsANackInTimeAndALateAckToo() {
+  void aRelaySendsATimelyNackAndStillForwardsALateAck() {
     receive(1, new PingRequest(77, 2));
     long number = numberOfProbe();
     assertThat(sent.getFirst().to()).isEqualTo(2);
@@ -248,7 +248,7 @@ class GossipRulesTest {
     "DEAD, 6, SUSPECT, SUSPECT",
     "DEAD, 6, ALIVE, ALIVE"
   })
-  void theHigherIncarnationWinsAndThenTheWorseHealth(
+  void theHigherIncarnationWinsAndWorseHealthBreaksTies(
       Health atFive, long incarnation, Health heard, Health result) {
     hear(2, new Rumor(1, 5, atFive, 2), new Rumor(1, incarnation, heard, 2));
     assertThat(gossip.health(1)).isEqualTo(result);

@@ -82,7 +82,7 @@ class GossipSimulationTest {
 
   @Test
   @Tag("seeded")
-  void afterRandomFaultsAllAgreeOnWhoIsAlive() {
+  void membershipConvergesAfterRandomFaults() {
     Seeds.forEach(20, seed -> runWithFaults(seed, Set.of()));
   }
 

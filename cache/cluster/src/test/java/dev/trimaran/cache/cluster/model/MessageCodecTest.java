@@ -53,7 +53,7 @@ class MessageCodecTest {
   }
 
   @Test
-  void fieldsKeepTheirMeaning() throws DecodeException {
+  void releasedFramesDecodeToTheExpectedFields() throws DecodeException {
     assertThat(decode(FrameKind.FENCE))
         .isEqualTo(new Message.Fence(List.of(new Message.NextEpoch(0, 0, 1))));
     assertThat(decode(FrameKind.MISSING))
@@ -76,7 +76,7 @@ class MessageCodecTest {
   }
 
   @Test
-  void aKindOfALaterReleaseIsUnknown() {
+  void aMessageKindFromALaterReleaseDecodesAsUnknown() {
     assertThat(FrameKind.of(127)).isNull();
   }
 }

@@ -7,12 +7,12 @@ import dev.trimaran.cache.cluster.table.Row;
 import dev.trimaran.cache.cluster.table.Version;
 import java.util.List;
 
-/** The three ways to a new epoch: a failover, a handover, and a primary that renews its own. */
+/** A new epoch starts with a failover, a handover, or a renewal by the current primary. */
 final class FailoverRules {
 
   private FailoverRules() {}
 
-  /** A member promises to take nothing more of the old epoch, and reports its last version. */
+  /** A member promises to reject further frames of the old epoch, and reports its last version. */
   static void theControllerFencesAMember(ModelSteps steps) {
     ModelState state = steps.state;
     Row row = state.row();
@@ -37,8 +37,8 @@ final class FailoverRules {
   }
 
   /**
-   * Each quorum has a fenced member. So the old primary can acknowledge nothing that none of them
-   * had, and the most advanced of them has all that it did acknowledge.
+   * Every quorum contains a fenced member. The old primary therefore cannot acknowledge a write
+   * that no fenced member has, and the most advanced fenced member has every acknowledged write.
    */
   static void theControllerNamesAPrimary(ModelSteps steps) {
     ModelState state = steps.state;
@@ -65,7 +65,7 @@ final class FailoverRules {
     return state.table().fenced().get(ModelNode.index(member));
   }
 
-  /** A named member writes its barrier, unless the next failover has fenced it already. */
+  /** The appointed member writes its barrier, unless the next failover has already fenced it. */
   static void theNamedMemberBegins(ModelSteps steps) {
     ModelState state = steps.state;
     Row row = state.row();
@@ -82,8 +82,8 @@ final class FailoverRules {
   }
 
   /**
-   * A handover needs no fence, because the primary fences itself: from the moment it has asked, it
-   * executes and acknowledges nothing in this epoch.
+   * A handover needs no fence, because the primary fences itself: once it has proposed the
+   * handover, it executes and acknowledges nothing in this epoch.
    */
   static void thePrimaryAsksToHandOver(ModelSteps steps) {
     steps.forEachPrimary((node, primary) -> {
@@ -110,8 +110,8 @@ final class FailoverRules {
   }
 
   /**
-   * The way out of a fence or a handover that led to nothing. It needs no fence either: as long as
-   * the row names a primary, that primary has all that was acknowledged.
+   * Renewal recovers from an abandoned failover or handover. It needs no fence, because the primary
+   * that the row names has every acknowledged write.
    */
   static void thePrimaryAsksToRenew(ModelSteps steps) {
     ModelState state = steps.state;

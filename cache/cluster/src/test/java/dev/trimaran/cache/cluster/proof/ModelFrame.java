@@ -11,7 +11,7 @@ record ModelFrame(Member from, Member to, int epoch, Body body) {
   /** The effect that follows a version. */
   record Next(long after, ModelLog.Effect effect) implements Body {}
 
-  /** The replica has all up to a version, and has seen this resync last. */
+  /** Reports the replica's last version and the number of its latest resync. */
   record Ack(long version, int resync) implements Body {}
 
   record ResyncBegins(int number) implements Body {}

@@ -50,7 +50,7 @@ final class ModelInvariants {
     return false;
   }
 
-  /** Logs that have passed through one version are equal up to it. */
+  /** Two logs that contain the same version must be equal up to that version. */
   private static boolean differAtEqualVersions(ModelLog one, ModelLog other) {
     boolean differ = false;
     for (int position = 1; position <= Math.min(one.position(), other.position()); position++) {

@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
  * The memory of one process.
  *
  * @param isComplete false from the beginning of a resync to its end
- * @param promised it takes nothing of an earlier epoch; never falls
+ * @param promised the minimum epoch that the node accepts; never decreases
  * @param resync the latest resync that it has begun in the promised epoch, or 0
- * @param primary what it keeps while it believes itself primary of the promised epoch
+ * @param primary the node's state while it acts as primary of the promised epoch
  */
 record ModelNode(
     Member member,

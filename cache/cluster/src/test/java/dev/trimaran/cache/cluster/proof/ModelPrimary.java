@@ -7,14 +7,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a primary keeps for one epoch.
+ * The state of a primary for one epoch.
  *
- * @param row the newest that it has read; the table may be further
- * @param asked the set that it has asked for; that of the row while no change is open
- * @param handsOver whether it has asked the table to name another member
+ * @param row the latest row that the primary has read; the table may have a newer row
+ * @param asked the proposed in-sync set, or the row's set if no change is pending
+ * @param handsOver whether it has proposed a handover
  * @param barrier the position of its barrier
- * @param acknowledged the position up to which it has answered clients; never falls
- * @param replicas by node
+ * @param acknowledged the position up to which it has answered clients; never decreases
+ * @param replicas the replication progress of each node
  * @param read the READ QUORUM that waits for its round
  */
 record ModelPrimary(
@@ -27,10 +27,10 @@ record ModelPrimary(
     @Nullable Read read) {
 
   /**
-   * What the primary knows of another node.
+   * The primary's view of another node.
    *
    * @param run the latest incarnation that it knows of that node
-   * @param position how far that incarnation has acknowledged since the resync
+   * @param position the position that this incarnation has acknowledged since the resync
    * @param resync the number of the latest resync that the primary has begun there, or 0
    */
   record Replica(int run, int position, int resync) {
@@ -43,10 +43,10 @@ record ModelPrimary(
   }
 
   /**
-   * @param position the reply rests on all effects up to here
+   * @param position the reply depends on all effects up to this position
    * @param answered the members that have answered the round, sorted
-   * @param isStale whether the reply lacks a write that was acknowledged before the read began; no
-   *     node knows this, only the invariant looks at it
+   * @param isStale whether the reply lacks a write that was acknowledged before the read began;
+   *     read only by the invariant, never by a node
    */
   record Read(int position, List<Member> answered, boolean isStale) {}
 
@@ -59,7 +59,7 @@ record ModelPrimary(
     return row.epoch();
   }
 
-  /** Whether it has asked the table for something, and not read the outcome yet. */
+  /** Whether the primary has made a proposal whose outcome it has not read yet. */
   boolean isAsking() {
     return handsOver || !asked.equals(row.inSync());
   }
@@ -95,7 +95,7 @@ record ModelPrimary(
     return new ModelPrimary(row, asked, does, barrier, acknowledged, replicas, read);
   }
 
-  /** A later row of its epoch closes the open change. */
+  /** A newer row of the same epoch resolves the pending change. */
   ModelPrimary learn(Row next) {
     return new ModelPrimary(next, next.inSync(), false, barrier, acknowledged, replicas, read);
   }

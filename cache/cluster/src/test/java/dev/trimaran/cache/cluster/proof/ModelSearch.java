@@ -15,11 +15,11 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.function.Consumer;
 
-/** Looks for a trace that ends in a violation: in every order of steps, or at random. */
+/** Searches for a trace that ends in a violation, either exhaustively or at random. */
 final class ModelSearch {
 
   /**
-   * @param states how many the search has seen
+   * @param states the number of states that the search has visited
    * @param trace the steps that lead to the violation, if there is one
    */
   record Outcome(int states, Optional<Violation> violation, List<String> trace) {
@@ -79,10 +79,10 @@ final class ModelSearch {
   }
 
   /**
-   * One trace that a seed decides. Each seed favours some rules and starves others, because many
-   * bugs need one kind of step to stay away for long.
+   * Generates one random trace from a seed. Each seed favors some rules and starves others, because
+   * many bugs need one kind of step to be delayed for a long time.
    *
-   * @param taken hears the rule of each step
+   * @param taken receives the rule of each step
    */
   static Outcome random(VNodeModel model, long seed, int tries, Consumer<Rule> taken) {
     Randomness random = new SeededRandomness(seed);
@@ -109,7 +109,7 @@ final class ModelSearch {
     return new Outcome(trace.size(), Optional.empty(), List.of());
   }
 
-  /** Leaves out steps, as long as the rest is possible and still ends in a violation. */
+  /** Shrinks a trace by removing steps while it stays valid and still ends in a violation. */
   private static List<String> shortened(VNodeModel model, List<String> trace) {
     List<String> best = trace;
     for (int i = best.size() - 1; i >= 0; i--) {

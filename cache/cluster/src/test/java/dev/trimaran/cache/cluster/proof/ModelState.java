@@ -7,18 +7,18 @@ import dev.trimaran.cache.cluster.table.Row;
 import java.util.List;
 
 /**
- * One moment of the whole system.
+ * A state of the whole system.
  *
- * @param delayed frames in the network; one that never arrives is lost
+ * @param delayed frames in the network; a frame that never arrives is lost
  */
 record ModelState(
     Table table, List<ModelNode> nodes, List<ModelFrame> delayed, Seen seen, Counts counts) {
 
   /**
-   * The virtual node's row, and what is under way to replace it. A new row ends both, because each
+   * The shard's row, with the pending proposals and fences. A new row cancels both, because each
    * command compares the version of the row.
    *
-   * @param proposals rows that primaries have asked for
+   * @param proposals rows that primaries have proposed
    * @param fenced by node: the version that its member has reported to the controller, or {@link
    *     #SILENT}
    */
@@ -72,12 +72,12 @@ record ModelState(
     return new ModelState(table, nodes, delayed, seen, counts.plus(event, 1));
   }
 
-  /** The table takes a row. */
+  /** Commits a row to the table. */
   ModelState withRow(Row next) {
     return with(new Table(next, List.of(), nodes.stream().map(unused -> Table.SILENT).toList()));
   }
 
-  /** A primary asks for a row. The table will never take one that follows an outdated row. */
+  /** Adds a primary's proposal, unless it is a duplicate or is based on an outdated row. */
   ModelState proposing(Row next) {
     return next.version() != row().version() + 1 || table.proposals().contains(next)
         ? this

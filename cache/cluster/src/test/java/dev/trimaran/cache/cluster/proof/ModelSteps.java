@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 /** Collects the steps that are possible in one state. Rules read the state here, and add steps. */
 final class ModelSteps {
 
-  /** The sentence is made only for a trace that somebody reads. */
+  /** The description is built lazily, because most steps are never printed. */
   record Step(Supplier<String> sentence, ModelState next) {}
 
   final ModelState state;
@@ -28,7 +28,7 @@ final class ModelSteps {
     return model.bug() == bug;
   }
 
-  /** Whether the bounds allow one more of an event. */
+  /** Whether the bounds allow the event to happen again. */
   boolean allows(Event event) {
     return state.counts().of(event) < model.bounds().max().of(event);
   }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Changed copies of lists, and hashes, for the values that a state consists of. */
+/** Helpers that copy and hash the immutable values of a state. */
 final class ModelValues {
 
   private ModelValues() {}

@@ -4,8 +4,8 @@ import dev.trimaran.cache.cluster.proof.ModelBounds.Event;
 import dev.trimaran.cache.cluster.table.Member;
 
 /**
- * Frames arrive at once, late or never, and processes restart. A sender may send a frame again as
- * long as it makes sense, so frames are also repeated.
+ * Frames arrive immediately, late or never, and processes restart. Senders may retransmit, so
+ * frames can also be duplicated.
  */
 final class NetworkRules {
 
@@ -36,9 +36,7 @@ final class NetworkRules {
     }
   }
 
-  /**
-   * The receiver after a frame. It ignores one for an earlier incarnation, or of an earlier epoch.
-   */
+  /** Returns the receiver's next state. Frames for an earlier incarnation or epoch are ignored. */
   private static ModelNode receive(ModelSteps steps, ModelState state, ModelFrame frame) {
     ModelNode node = state.node(frame.to());
     if (!state.isRunning(frame.to()) || frame.epoch() < node.promised()) {
@@ -55,7 +53,8 @@ final class NetworkRules {
 
   /**
    * A process loses its memory, its promises included, and starts with a new incarnation number.
-   * Its member stays in the set, and is silent for ever. Enough members remain to be fenced.
+   * The old incarnation stays in the in-sync set, but never responds. Enough members remain to be
+   * fenced.
    */
   static void aProcessRestarts(ModelSteps steps) {
     ModelState state = steps.state;

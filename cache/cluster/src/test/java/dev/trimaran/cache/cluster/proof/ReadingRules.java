@@ -47,7 +47,7 @@ final class ReadingRules {
     });
   }
 
-  /** The reply waits for a quorum of both sets, and until all that it rests on is acknowledged. */
+  /** The reply waits for a quorum of both sets, and until the effects it read are acknowledged. */
   static void theReadIsAnswered(ModelSteps steps) {
     ModelState state = steps.state;
     steps.forEachPrimary((node, primary) -> {

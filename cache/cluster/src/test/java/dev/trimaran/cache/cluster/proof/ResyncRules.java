@@ -13,8 +13,9 @@ final class ResyncRules {
   private ResyncRules() {}
 
   /**
-   * Only a node outside both sets is resynced, because a fence relies on what members have. The
-   * primary numbers the resyncs of each replica, and forgets what the replica has acknowledged.
+   * Only a node outside both sets is resynced, because a fence relies on the data of members. The
+   * primary numbers the resyncs of each replica, and discards the replica's earlier
+   * acknowledgments.
    */
   static void thePrimaryBeginsAResync(ModelSteps steps) {
     steps.forEachPrimary((node, primary) -> {

@@ -8,8 +8,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A change of the in-sync replica set takes three steps: ask, the table accepts, the primary
- * learns.
+ * The in-sync set changes in three steps: the primary proposes a set, the table accepts it, and the
+ * primary reads the new row.
  */
 final class SetRules {
 
@@ -48,8 +48,8 @@ final class SetRules {
   }
 
   /**
-   * The next failover may fence the new set, so a quorum of it must have all that was acknowledged.
-   * The barrier stands for what earlier primaries have acknowledged.
+   * The next failover may fence the new set, so a quorum of it must have every acknowledged write.
+   * The barrier covers the writes that earlier primaries have acknowledged.
    */
   private static void ask(
       ModelSteps steps, ModelNode node, ModelPrimary primary, List<Member> set) {
@@ -66,7 +66,7 @@ final class SetRules {
     }
   }
 
-  /** Of all proposals that follow one row, the table takes one. */
+  /** The table accepts only one of the proposals that are based on the same row. */
   static void theTableAccepts(ModelSteps steps) {
     for (Row row : steps.state.table().proposals()) {
       steps.add(

@@ -48,7 +48,7 @@ record VNodeModel(ModelBounds bounds, ModelBug bug) {
 
   static final List<Rule> RULES = List.of(Rule.values());
 
-  /** A is primary of epoch 1, and knows that the whole set has its barrier. */
+  /** Initially, A is primary of epoch 1 and knows that every in-sync replica has its barrier. */
   ModelState first() {
     List<Member> set =
         IntStream.range(0, bounds.members()).mapToObj(i -> ModelNode.member(i, 1)).toList();

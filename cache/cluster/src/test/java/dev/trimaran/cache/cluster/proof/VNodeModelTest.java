@@ -36,7 +36,7 @@ class VNodeModelTest {
   private static final int RUNS = 500;
   private static final int TRIES = 1_500;
 
-  /** It leaves write 1 on A alone, and the barrier of epoch 2 on B alone. */
+  /** After this trace, only A has write 1, and only B has the barrier of epoch 2. */
   private static final List<String> TWO_FAILOVERS =
       List.of(
           "A#1 executes write 1",
@@ -48,7 +48,7 @@ class VNodeModelTest {
           "C#1 is fenced at 1.1",
           "the controller names A#1 for epoch 3");
 
-  /** Bounds in which a bug shows, and the steps after which the search begins. */
+  /** Bounds that expose a bug, and the steps to take before the search begins. */
   private record Hunt(String bounds, List<String> opening) {
     Hunt(String bounds) {
       this(bounds, List.of());
@@ -101,7 +101,7 @@ class VNodeModelTest {
   @ParameterizedTest
   @MethodSource("soundBounds")
   @Tag("slow")
-  void noOrderOfStepsViolatesTheSoundRules(String bounds) {
+  void exhaustiveSearchFindsNoViolationInTheCorrectProtocol(String bounds) {
     Outcome outcome = new Hunt(bounds).search(ModelBug.NONE);
     print(String.format(Locale.ROOT, "sound, %s: %d states", bounds, outcome.states()));
     assertSound(outcome, bounds);
@@ -110,7 +110,7 @@ class VNodeModelTest {
   @ParameterizedTest
   @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
   @Tag("slow")
-  void theSearchFindsEachBugWhereTheSoundRulesHold(ModelBug bug) {
+  void exhaustiveSearchFindsEachPlantedBug(ModelBug bug) {
     Hunt hunt = hunt(bug);
     Outcome found = hunt.search(bug);
     Outcome sound = hunt.search(ModelBug.NONE);
@@ -146,7 +146,7 @@ class VNodeModelTest {
   @Test
   @Tag("slow")
   @Tag("seeded")
-  void noRandomRunViolatesTheSoundRules() {
+  void randomSearchFindsNoViolationInTheCorrectProtocol() {
 
     Map<Rule, Long> taken = new EnumMap<>(Rule.class);
     Seeds.forEach(
@@ -164,7 +164,7 @@ class VNodeModelTest {
 
   @Test
   @Tag("slow")
-  void randomRunsFindBugsToo() {
+  void randomSearchFindsPlantedBugs() {
     Optional<Violation> first =
         LongStream.rangeClosed(1, RUNS)
             .mapToObj(seed -> randomRun(ModelBug.TOO_FEW_FENCED, seed, unused -> {}))
@@ -197,7 +197,7 @@ class VNodeModelTest {
     assertThat(ModelInvariants.violation(end)).isEmpty();
   }
 
-  /** Else the primary adds a replica that has lost what its ack reports. */
+  /** Otherwise, the primary would add a replica that has lost the data that it acknowledged. */
   @Test
   void anAckFromBeforeAResyncDoesNotCount() {
     ModelBounds bounds = ModelBounds.of("nodes=2 members=1 changes=1 resyncs=1 delays=1");
@@ -212,7 +212,7 @@ class VNodeModelTest {
     assertThat(model.steps(late, List.of(Rule.ADD))).isEmpty();
   }
 
-  /** No planted bug reaches these two invariants, so states that are made up prove them. */
+  /** No planted bug violates these two invariants, so the test constructs invalid states. */
   @Test
   void invariantsRejectHandcraftedInvalidStates() {
     ModelState first = new VNodeModel(ModelBounds.of("nodes=2"), ModelBug.NONE).first();

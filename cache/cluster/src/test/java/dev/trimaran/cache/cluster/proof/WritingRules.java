@@ -8,7 +8,7 @@ import dev.trimaran.cache.cluster.proof.ModelState.Seen;
 import dev.trimaran.cache.cluster.table.Version;
 import java.util.List;
 
-/** The way of a write: the primary executes it, replicas apply its effect, the reply leaves. */
+/** The write path: the primary executes a write, replicas apply it, and the primary replies. */
 final class WritingRules {
 
   private WritingRules() {}
@@ -25,7 +25,7 @@ final class WritingRules {
     });
   }
 
-  /** Effects go one by one, and also to nodes outside the set, which catch up that way. */
+  /** Effects are sent one at a time, also to nodes outside the in-sync set so they can catch up. */
   static void thePrimarySendsAnEffect(ModelSteps steps) {
     steps.forEachPrimary((node, primary) -> {
       for (ModelNode replica : steps.state.nodes()) {
@@ -62,7 +62,7 @@ final class WritingRules {
 
   /**
    * An ack counts for the incarnation that sent it. It must name the latest resync that the primary
-   * has begun there: otherwise that resync may still arrive, and take away what the ack reports.
+   * has begun there: otherwise that resync may still arrive, and erase the acknowledged data.
    */
   static ModelNode countAck(ModelNode node, ModelFrame frame, ModelFrame.Ack ack) {
     ModelPrimary primary = node.primary();
@@ -78,7 +78,7 @@ final class WritingRules {
   }
 
   /**
-   * While a change is open, the table may hold either set, so a write needs a quorum of both.
+   * While a change is pending, the table may hold either set, so a write needs a quorum of both.
    *
    * <p>An effect of an earlier epoch is not safe on a quorum alone: a member that lacks it may have
    * the barrier of an epoch in between, and count as more advanced. This epoch's barrier on a
@@ -102,7 +102,9 @@ final class WritingRules {
     });
   }
 
-  /** A new primary has no clients that wait for older writes, but it shows them to readers. */
+  /**
+   * No client waits on a new primary for older writes, but those writes become visible to reads.
+   */
   private static ModelState replied(ModelState state, ModelNode node, int position) {
     List<Reply> replies = state.seen().replies();
     for (Effect effect : node.log().effects().subList(0, position)) {

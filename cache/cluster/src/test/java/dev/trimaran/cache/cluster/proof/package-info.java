@@ -1,5 +1,5 @@
 /**
- * A model of the replication protocol for one virtual node, small enough for an exhaustive search.
+ * A model of the replication protocol for one shard, small enough for an exhaustive search.
  *
  * <pre>
  *              ownership table: epoch, primary, in-sync replica set

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
-/** The replies of several nodes become the reply of one server, in RESP2 and RESP3. */
+/** Tests merging the replies of several nodes into one reply, in RESP2 and RESP3. */
 final class NodeRepliesTest {
 
   private static List<byte[]> bytes(String... replies) {
@@ -33,7 +33,7 @@ final class NodeRepliesTest {
   }
 
   @Test
-  void anErrorCountsOnlyIfNoNodeSucceeds() {
+  void anErrorIsReturnedOnlyIfNoNodeSucceeds() {
     String missing = "-ERR No such client\r\n";
     assertThat(merge("CLIENT KILL host:1", missing, "+OK\r\n")).isEqualTo("+OK\r\n");
     assertThat(merge("CLIENT KILL host:1", missing, "-ERR lost\r\n")).isEqualTo(missing);

@@ -23,7 +23,7 @@ class ReleaseGateTest {
   }
 
   @Test
-  void aLibraryThatNeedsTheServerNameWaitsForTheLastUpgrade() {
+  void aLibraryThatUsesTheServerGlobalRequiresAllNodesToBeUpgraded() {
     var valkey = Arguments.of("FUNCTION", "load", "REPLACE", "#!lua name=a\nserver.log()");
     var redis = Arguments.of("FUNCTION", "LOAD", "#!lua name=server\nredis.log()");
     OwnershipTable mixed = join(OwnershipTable.EMPTY, 1);
@@ -56,7 +56,7 @@ class ReleaseGateTest {
         "-- it's\nserver.f()",
         "f('\\\\', [[']], server)"
       })
-  void theNameIsFoundInCode(String code) {
+  void detectsTheServerGlobalInLuaCode(String code) {
     assertThat(ReleaseGate.usesServerName(code)).isTrue();
   }
 
@@ -69,7 +69,7 @@ class ReleaseGateTest {
         "servers = a.server + my_server",
         "'server\\"
       })
-  void commentsStringsAndOtherNamesDoNotCount(String code) {
+  void ignoresTheWordServerInCommentsStringsAndOtherNames(String code) {
     assertThat(ReleaseGate.usesServerName(code)).isFalse();
   }
 }

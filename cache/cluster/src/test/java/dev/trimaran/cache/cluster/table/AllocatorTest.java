@@ -139,7 +139,7 @@ class AllocatorTest {
 
   @ParameterizedTest
   @ValueSource(ints = {3, 4, 10, 25})
-  void aLeaveMovesOnlyTheShareOfTheLeaver(int count) {
+  void removingANodeMovesOnlyItsOwnReplicas(int count) {
     List<List<String>> before = grown(equalNodes(count), 2);
     for (int leaver = 0; leaver < count; leaver++) {
       List<NodeFacts> rest = new ArrayList<>(equalNodes(count));
@@ -167,7 +167,7 @@ class AllocatorTest {
   }
 
   @Test
-  void fewerReplicasMoveNoData() {
+  void loweringTheReplicationFactorMovesNoData() {
     List<List<String>> before = grown(equalNodes(7), 3);
     List<List<String>> plan = Allocator.plan(before, equalNodes(7), 2);
     assertEven(plan, equalNodes(7));
@@ -218,7 +218,7 @@ class AllocatorTest {
   }
 
   @Test
-  void anUnshardedClusterTakesNodesByNameAndOtherZonesFirst() {
+  void anUnshardedClusterChoosesReplicasByZoneDiversityAndThenByName() {
     assertThat(Allocator.plan(List.of(List.of()), equalNodes(3).reversed(), 2))
         .containsExactly(List.of(name(0), name(1)));
     List<NodeFacts> zoned =
@@ -232,7 +232,7 @@ class AllocatorTest {
   }
 
   @Test
-  void twoNodesOfOneNameAndZeroReplicasAreRejected() {
+  void duplicateNodeNamesAndZeroReplicasAreRejected() {
     List<NodeFacts> twins = List.of(node("a", "", 1), node("a", "", 2));
     assertThatIllegalArgumentException().isThrownBy(() -> Allocator.plan(NEW_RING, twins, 2));
     assertThatIllegalArgumentException()
@@ -274,7 +274,7 @@ class AllocatorTest {
     }
   }
 
-  /** Each virtual node has enough distinct nodes, in as many zones as possible. */
+  /** Each shard has enough distinct nodes, in as many zones as possible. */
   private static void assertSound(List<List<String>> plan, List<NodeFacts> nodes, int copies) {
     Map<String, String> zones = new HashMap<>();
     nodes.forEach(

@@ -41,7 +41,9 @@ class OwnershipTableTest {
     return new SetRows(new TreeMap<>(rows));
   }
 
-  /** The command gives the next version of the table, and does nothing when it comes again. */
+  /**
+   * Asserts that the command increments the table's version and that repeating it has no effect.
+   */
   private void changes(TableCommand command) {
     long version = table.version();
     table = table.apply(command);

@@ -123,9 +123,11 @@ class TableCodecTest {
         c -> assertOtherLengthsRejected(TableCodec::decodeCommand, TableCodec.encode(c)));
   }
 
-  /** The format has no checksum, as its log and its frames have one; some changes decode. */
+  /**
+   * The format relies on the checksums of the log and the frames, so some corrupt inputs decode.
+   */
   @Test
-  void aChangedByteCausesNoOtherErrorThanARejection() {
+  void aCorruptByteCausesNoUnexpectedException() {
     OwnershipTable table = table();
     assertThat(refusals(TableCodec::decodeTable, TableCodec.encode(table))).isPositive();
     for (TableCommand command : COMMANDS) {
