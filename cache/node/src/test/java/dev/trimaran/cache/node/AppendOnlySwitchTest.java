@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code CONFIG SET appendonly} on a node that runs, over sockets and over restarts. */
+/** Tests {@code CONFIG SET appendonly} on a running node, and its effect after a restart. */
 final class AppendOnlySwitchTest {
 
   @TempDir Path directory;
@@ -50,7 +50,7 @@ final class AppendOnlySwitchTest {
       return in.readLine();
     }
 
-    /** The second line of a bulk string. */
+    /** Sends a request and returns its bulk string reply, or {@code nothing} for a null reply. */
     String bulk(String line) throws IOException {
       return ask(line).equals("$-1") ? "nothing" : in.readLine();
     }
@@ -94,7 +94,7 @@ final class AppendOnlySwitchTest {
     }
   }
 
-  /** As {@code cat requests | nc} does it. */
+  /** The client behaves like {@code cat requests | nc}. */
   @Test
   void aHalfClosedPipelineIsAnsweredWhenEveryWriteIsSynced() throws IOException {
     String request = "INCR n\r\n";

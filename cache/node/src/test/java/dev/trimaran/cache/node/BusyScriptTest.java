@@ -19,7 +19,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A script that does not end: others get answers, it can be killed, and no log has half of it. */
+/**
+ * While a script loops forever, other clients get replies and can kill it. Its partial writes are
+ * never persisted.
+ */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
 @Tag("jdk")
 final class BusyScriptTest {
@@ -32,7 +35,7 @@ final class BusyScriptTest {
     return "EVAL \"" + script + "\" 0";
   }
 
-  /** A client of a cache whose scripts are busy at once. */
+  /** Connects a client and lowers the time after which a script is reported as busy. */
   private static PlainClient impatient(RunningCache cache) throws IOException {
     PlainClient client = new PlainClient(cache.address());
     assertThat(client.ask("CONFIG SET busy-reply-threshold 1")).isEqualTo("+OK");
@@ -62,7 +65,7 @@ final class BusyScriptTest {
         "local function f() return f() end f()"
       })
   @Tag("slow")
-  void anEndlessScriptIsKilledByAClientThatComesLater(String script) throws IOException {
+  void aNewlyConnectedClientCanKillAnEndlessScript(String script) throws IOException {
     try (RunningCache cache = RunningCache.start();
         PlainClient running = impatient(cache)) {
       running.send("SET k before", eval(script), "GET k");

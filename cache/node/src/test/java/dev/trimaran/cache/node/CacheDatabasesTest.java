@@ -12,7 +12,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 
-/** Several caches of one node. */
+/** Tests embedded caches that are separate databases of one node. */
 final class CacheDatabasesTest {
 
   private final CacheSettings<String, String> settings = CacheSettings.ofStrings().withDatabases(3);

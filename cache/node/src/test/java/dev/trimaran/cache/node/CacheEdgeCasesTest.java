@@ -71,7 +71,7 @@ final class CacheEdgeCasesTest {
   }
 
   @Test
-  void theLongestDurationsAreAMillionYears() {
+  void durationsAreCappedAtAMillionYears() {
     for (Duration ttl : List.of(FOREVER, Duration.ofMillis(Long.MAX_VALUE))) {
       cache.clear();
       cache.put("a", "v", ttl);
@@ -120,7 +120,7 @@ final class CacheEdgeCasesTest {
   }
 
   @Test
-  void aClosedCacheTakesNoListener() throws IOException {
+  void aClosedCacheRejectsNewListeners() throws IOException {
     Cache<String, String> closed = Cache.start(CacheSettings.ofStrings().withDatabases(2));
     Cache<String, String> other = closed.database(1, Codec.strings(), Codec.strings());
     other.close();

@@ -18,9 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The Java of {@code docs/cache/embedding.md} compiles and runs: it stands here too, line by line.
- */
+/** Compiles and runs exact copies of the Java examples in {@code docs/cache/embedding.md}. */
 final class CacheInJavaTest {
 
   private static final Path PAGE = Path.of("../../docs/cache/embedding.md");

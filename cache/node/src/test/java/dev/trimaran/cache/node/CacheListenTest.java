@@ -15,7 +15,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The events that listeners of a cache in the process get. */
+/** Tests the events that listeners of an embedded cache receive. */
 final class CacheListenTest {
 
   private final BlockingQueue<CacheEvent<String, String>> received = new LinkedBlockingQueue<>();

@@ -34,11 +34,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Loading, several keys at once and times to live of a cache in the process. */
+/** Tests loaders, bulk operations and TTLs of an embedded cache. */
 @Tag("jdk")
 final class CacheLoadTest {
 
-  /** One client that writes lines. */
+  /** A client that sends inline commands. */
   private record Line(Socket socket, BufferedReader in) implements AutoCloseable {
     static Line to(InetSocketAddress address) throws IOException {
       Socket socket = new Socket(address.getAddress(), address.getPort());
@@ -61,7 +61,7 @@ final class CacheLoadTest {
     }
   }
 
-  /** Each asks for the next within its load, and the last for the first. */
+  /** Each loader requests the next key, and the last loader requests the first key. */
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3})
   void loadsThatWaitForEachOtherFailAtOnce(int keys) throws Exception {
@@ -102,7 +102,7 @@ final class CacheLoadTest {
     }
   }
 
-  /** A program that forgets to close its cache ends all the same. */
+  /** The JVM must exit even if the application does not close its cache. */
   @Test
   void allCacheThreadsAreDaemonThreads() throws IOException {
     Set<Thread> before = Thread.getAllStackTraces().keySet();
@@ -117,7 +117,7 @@ final class CacheLoadTest {
     }
   }
 
-  /** A loader may use the cache for whatever does not lead back to it. */
+  /** A loader may call the cache as long as the loads do not form a cycle. */
   @Test
   void aLoaderMayLoadOtherKeys() throws Exception {
     try (Cache<Long, String> cache = circular()) {

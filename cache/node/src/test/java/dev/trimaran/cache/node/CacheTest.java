@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The cache inside a program, as the tutorial shows it. */
+/** Tests the embedded cache as the tutorial uses it. */
 final class CacheTest {
 
   @Test

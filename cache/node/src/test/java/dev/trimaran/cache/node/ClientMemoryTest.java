@@ -96,7 +96,7 @@ final class ClientMemoryTest {
     assertThat(slow.ask("CLIENT NO-EVICT ON")).isEqualTo("+OK");
     slow.send("GET k");
     limit("maxmemory-clients", "4mb");
-    other.ask("BLPOP nothing 0.5"); // for some looks at what clients hold
+    other.ask("BLPOP nothing 0.5"); // Allows several checks of client memory to run.
     assertThat(isSlowThere()).isTrue();
     assertThat(evicted()).isEqualTo("evicted_clients:0");
     assertThat(slow.bulk(slow.line())).hasSize(VALUE);

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Which listener gets which event, whatever the timing and whatever other listeners do. */
+/** Event delivery must not depend on timing or on the behavior of other listeners. */
 final class EventDeliveryTest {
 
   private final MemoryPool pool =
@@ -49,7 +49,7 @@ final class EventDeliveryTest {
   }
 
   @Test
-  void aLateListenerGetsNeitherEarlierEventsNorTheirLoss() throws InterruptedException {
+  void aNewListenerIsNotNotifiedOfEarlierOrDroppedEvents() throws InterruptedException {
     stall();
     for (int i = 0; i < 30; i++) {
       remove("early");
@@ -65,7 +65,7 @@ final class EventDeliveryTest {
   }
 
   @Test
-  void aLossIsReportedEvenIfNoChangeFollows() throws InterruptedException {
+  void droppedEventsAreReportedEvenIfNoChangeFollows() throws InterruptedException {
     stall();
     for (int i = 0; i < 23; i++) {
       remove("k");
@@ -116,7 +116,7 @@ final class EventDeliveryTest {
   }
 
   @Test
-  void closingASubscriptionTwiceLeavesAnotherOfTheSameListener() {
+  void closingASubscriptionTwiceKeepsTheListenersOtherSubscription() {
     Consumer<CacheEvent<String, String>> listener = first::add;
     Cache.Subscription one = delivery.add(listener);
     delivery.add(listener);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A cache takes no more of the heap than is its own, whatever its limit and its clients say. */
+/** A cache stays within its share of the heap, regardless of its memory limit and its clients. */
 @Tag("slow")
 final class HeapTest {
 
@@ -52,7 +52,7 @@ final class HeapTest {
     }
   }
 
-  /** A request in the form that has no limit for a line. */
+  /** Encodes a request as a RESP array, which avoids the length limit of inline commands. */
   private static String bulks(String words) {
     String[] all = words.split(" ");
     StringBuilder request = new StringBuilder("*" + all.length);
@@ -99,7 +99,7 @@ final class HeapTest {
     }
   }
 
-  /** A client that holds too much may be closed while it still writes. */
+  /** A client that uses too much memory may be disconnected while it is still writing. */
   private static String askOrGone(PlainClient client, String request) throws IOException {
     try {
       return client.ask(request);

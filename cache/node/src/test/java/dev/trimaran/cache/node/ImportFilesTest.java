@@ -181,7 +181,7 @@ final class ImportFilesTest {
   void aNewerFormatIsNotReportedAsCorrupt() throws IOException {
     Files.writeString(directory.resolve(DUMP), "REDIS0042(");
     assertRejected("unsupported type 40 of RDB version 42");
-    // Redis has a type with this code, but Valkey's would be another one.
+    // Redis defines this type code, but it would mean a different type in Valkey.
     Files.writeString(directory.resolve(DUMP), "VALKEY081\u0018");
     assertRejected("unsupported type 24 of RDB version 81");
   }
@@ -201,7 +201,7 @@ final class ImportFilesTest {
   }
 
   @Test
-  void moduleDataIsNamedAndSkippedOnlyOnRequest() throws IOException {
+  void moduleDataFailsTheImportUnlessSkippingIsEnabled() throws IOException {
     // The key "doc" of the module type ReJSON-RL with one string, then a = x, and no checksum.
     String file =
         "524544495330303132 07 03646f63 8145e25238df912c03 05027b7d 00 0001610178 ff 0000000000000000";

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The numbers of {@code INFO} follow the requests to the node. */
+/** Tests that the statistics in {@code INFO} reflect the node's activity. */
 final class InfoTest {
 
   private static final Path REDIS = Path.of("src/test/resources/redis-7.0.15-info.txt");
@@ -48,7 +48,7 @@ final class InfoTest {
     return FileDisk.open(directory, "test-cache");
   }
 
-  /** {@code INFO} has every field of Redis, or the page of differences has the reason. */
+  /** Each Redis field is either in {@code INFO} or explained in the documented differences. */
   @Test
   void everyRedisInfoFieldIsReportedOrDocumentedAsAbsent() throws IOException {
     Durability logged = new Durability(true, SyncPolicy.EVERYSEC, List.of());

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Short requests that ask for more memory than there is for one client. */
+/** Tests short requests that need more memory than one client may use. */
 final class LargeRequestTest {
 
   private static final long SHARE = Runtime.getRuntime().maxMemory() / 4;
@@ -48,7 +48,7 @@ final class LargeRequestTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"SETBIT k %d8 1", "BITFIELD k SET u8 #%d 1", "SETRANGE k %d x"})
-  void aStringGrowsToItsShareOfTheMemoryOnly(String command) throws IOException {
+  void stringSizeIsLimitedToAFractionOfTheMemory(String command) throws IOException {
     String refusal = "-OOM command not allowed when used memory > 'maxmemory'.";
     assertThat(greedy.ask(command.replace("%d8", "" + SHARE * 8).replace("%d", "" + SHARE)))
         .isEqualTo(refusal);

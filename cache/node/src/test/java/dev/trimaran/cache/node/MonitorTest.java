@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Clients that get a line for every request. */
+/** Tests {@code MONITOR}, which streams every request to a client. */
 final class MonitorTest {
 
   private static final String REFUSED = "-ERR Replica can't interact with the keyspace";

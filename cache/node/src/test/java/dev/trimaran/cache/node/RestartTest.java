@@ -227,7 +227,9 @@ final class RestartTest {
     assertThat(states.getLast()).isEqualTo(states.getFirst()).contains("ann", "bob", ":3", "29");
   }
 
-  /** Without what a replay may change: the borders of chunks, and when consumers were seen. */
+  /**
+   * Describes the stream, omitting chunk boundaries and last-seen times, which replay may change.
+   */
   private static List<String> streams(PlainClient client) throws IOException {
     List<String> lines = lines(client, "XINFO STREAM s FULL COUNT 0");
     lines.addAll(lines(client, "XINFO GROUPS empty"));

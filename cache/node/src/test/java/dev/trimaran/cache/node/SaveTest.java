@@ -177,7 +177,7 @@ final class SaveTest {
     }
   }
 
-  /** The last to ask before the pause ends is another. */
+  /** A different client sends the last request before the pause ends. */
   @Test
   void aSaveDelayedByClientPauseRepliesToTheRightClient() throws IOException {
     try (FileDisk disk = FileDisk.open(directory, "test-cache");
@@ -217,7 +217,7 @@ final class SaveTest {
     }
   }
 
-  /** Lets snapshots fail: directories lie where they are written. */
+  /** Makes snapshots fail by creating directories at their paths. */
   private List<Path> obstacles(int first, int last) throws IOException {
     List<Path> made = new ArrayList<>();
     for (int generation = first; generation <= last; generation++) {
@@ -258,7 +258,7 @@ final class SaveTest {
     }
   }
 
-  /** To count remembers the result in the value: a change, though by a command that reads. */
+  /** PFCOUNT is a read command, but it modifies the value by caching the cardinality in it. */
   @Test
   void aHyperLogLogCountedDuringASnapshotSurvivesARestart() throws IOException {
     Durability logged = new Durability(true, SyncPolicy.ALWAYS, List.of());

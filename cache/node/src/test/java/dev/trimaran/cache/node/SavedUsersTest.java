@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Neither a restart nor {@code ACL LOAD} removes the password or brings back an older one. */
+/** Neither a restart nor {@code ACL LOAD} removes the password or restores an older one. */
 final class SavedUsersTest {
   @TempDir Path directory;
   private Optional<String> configured = Optional.empty();

@@ -17,9 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.args.ClientPauseMode;
 
-/**
- * What counts against the memory limit of scripts, and which scripts run under which conditions.
- */
+/** Tests the memory limit of scripts and the other restrictions on running them. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
 @Tag("slow")
 @Tag("jdk")
@@ -91,7 +89,7 @@ final class ScriptLimitsTest {
   }
 
   @Test
-  void serverIsValkeysNameForRedis() {
+  void theServerGlobalIsAnAliasOfRedisAsInValkey() {
     assertThat(client.eval("return server.call('echo', tostring(server == redis))"))
         .isEqualTo("true");
     client.functionLoad(
@@ -110,7 +108,7 @@ final class ScriptLimitsTest {
   }
 
   @Test
-  void aPauseOfWritesLetsScriptsThroughThatDeclareNoWrites() {
+  void clientPauseWriteDoesNotBlockReadOnlyScripts() {
     String script = "#!lua flags=no-writes\nreturn 7";
     String sha = client.scriptLoad(script);
     client.functionLoad(

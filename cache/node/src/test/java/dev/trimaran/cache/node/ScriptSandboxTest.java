@@ -173,7 +173,7 @@ final class ScriptSandboxTest {
   }
 
   @Test
-  void theDeepestPatternMatchesWithinTheDeepestCall() {
+  void aDeeplyNestedPatternMatchesAtTheMaximumCallDepth() {
     String script =
         """
         local function f(depth)
@@ -186,7 +186,7 @@ final class ScriptSandboxTest {
   }
 
   @Test
-  void aFunctionOfManyParametersGetsFewArguments() {
+  void aFunctionWithManyParametersCanBeCalledWithFewArguments() {
     String script =
         """
         local names = {}

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Clients that do not read what they are sent: their limits, over sockets. */
+/** Tests output buffer limits with clients that do not read their replies. */
 @Tag("slow")
 final class SlowClientTest {
 
@@ -47,7 +47,7 @@ final class SlowClientTest {
     assertThat(other.ask("CONFIG SET client-output-buffer-limit '" + text + "'")).isEqualTo("+OK");
   }
 
-  /** Whether the slow client is connected; notes how much waits for it. */
+  /** Returns whether the slow client is connected, and records the size of its output buffer. */
   private boolean isThere() throws IOException {
     Matcher waiting = OUTPUT.matcher(other.text("CLIENT LIST"));
     boolean there = waiting.find();
@@ -82,7 +82,7 @@ final class SlowClientTest {
 
   @Test
   void aClientThatReadsLargeRepliesInTimeStaysConnected() throws IOException {
-    limit("normal 0 256kb 5"); // less than all of them take, and far more than one
+    limit("normal 0 256kb 5"); // Far larger than one reply, but smaller than their total.
     for (int i = 0; i < 14; i++) {
       slow.send("GET k");
       String first = slow.line();
@@ -106,7 +106,7 @@ final class SlowClientTest {
     }
   }
 
-  /** Both sides would wait for each other if the server took no more while its replies wait. */
+  /** Client and server would deadlock if the server stopped reading while replies are pending. */
   @Test
   void aWholePipelineMayBeWrittenBeforeTheFirstReplyIsRead() throws IOException {
     String value = "x".repeat(200);

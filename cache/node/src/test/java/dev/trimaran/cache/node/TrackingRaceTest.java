@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Clients that keep a copy of a key until they get an invalidation message, while others change it:
- * on the wire no reply with an old value may follow the message of the change that made it old.
+ * Tests client-side caching under concurrent writes. A reply with a stale value must never arrive
+ * after the message that invalidates that value.
  */
 final class TrackingRaceTest {
 
@@ -27,7 +27,7 @@ final class TrackingRaceTest {
   private static final int CHANGES = 50;
   private static final int BATCH = 8;
 
-  /** Reads its key all the time, with some requests in flight, and keeps the replies. */
+  /** Reads one key continuously with pipelined requests, and caches the replies. */
   private static final class Copier implements Callable<Integer> {
     private final PlainClient client;
     private final AtomicBoolean changing;
@@ -42,7 +42,7 @@ final class TrackingRaceTest {
       this.strict = strict;
     }
 
-    /** The copy at the end, when all messages are in; -1 for none. */
+    /** Returns the cached value after all invalidations have arrived, or -1 if there is none. */
     @Override
     public Integer call() throws IOException {
       String[] requests = new String[BATCH];

@@ -252,7 +252,7 @@ final class BusTlsTest {
   }
 
   @Test
-  void clearTextBehindTheChallengeIsNotTakenForTlsData() throws IOException {
+  void clearTextAfterTheChallengeIsNotTreatedAsTlsData() throws IOException {
     Tls tls = tls("a", NODE).load();
     Node a = new Node(tls);
     try (ServerSocket server = new ServerSocket(FreePorts.pick(), 1, LOOPBACK)) {

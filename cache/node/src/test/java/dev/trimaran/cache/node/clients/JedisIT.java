@@ -29,7 +29,7 @@ import redis.clients.jedis.params.ScanParams;
 import redis.clients.jedis.params.SetParams;
 import redis.clients.jedis.resps.ScanResult;
 
-/** Jedis, which greets with {@code HELLO 3}, pooled and not. */
+/** Tests Jedis, which connects with {@code HELLO 3}, with and without a connection pool. */
 final class JedisIT {
 
   private static RunningCache cache;

@@ -9,7 +9,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 
-/** A client that writes lines and reads what it likes, when it likes. */
+/** A minimal client that sends inline commands and lets the test decide when to read replies. */
 public final class PlainClient implements AutoCloseable {
 
   private static final int TIMEOUT_MS = 60_000;
@@ -24,7 +24,7 @@ public final class PlainClient implements AutoCloseable {
     in = new BufferedInputStream(socket.getInputStream(), 1 << 16);
   }
 
-  /** Sends requests, each a line. */
+  /** Sends each request as an inline command. */
   public void send(String... requests) throws IOException {
     StringBuilder all = new StringBuilder();
     for (String request : requests) {
@@ -49,13 +49,15 @@ public final class PlainClient implements AutoCloseable {
     return line();
   }
 
-  /** The text of a bulk string, or an error's, or {@code nothing}. */
+  /**
+   * Returns a bulk reply's text, {@code nothing} for null, or the first line of any other reply.
+   */
   public String text(String request) throws IOException {
     String first = ask(request);
     return first.charAt(0) == '$' ? bulk(first) : first;
   }
 
-  /** The bytes after the line with a bulk string's length. */
+  /** Reads the body of a bulk string, given its length line. */
   public String bulk(String first) throws IOException {
     int length = Integer.parseInt(first.substring(1));
     if (length < 0) {
@@ -66,7 +68,7 @@ public final class PlainClient implements AutoCloseable {
     return text;
   }
 
-  /** Reads on until the server closes; answers how much that was. */
+  /** Reads until the server closes the connection, and returns the number of bytes read. */
   public long drain() throws IOException {
     long bytes = 0;
     byte[] into = new byte[1 << 16];

@@ -76,7 +76,7 @@ final class RedisToolsIT {
   }
 
   @Test
-  void bigKeysAreFound() throws IOException {
+  void redisCliBigkeysFindsTheLargestKeys() throws IOException {
     assertThat(run(cache, "", "redis-cli", "--bigkeys"))
         .contains("Sampled 2002 keys in the keyspace!")
         .contains("Biggest   list found '\"list\"' has 3 items")
@@ -84,7 +84,7 @@ final class RedisToolsIT {
   }
 
   @Test
-  void memoryKeysAreFound() throws IOException {
+  void redisCliMemkeysSamplesAllKeysWithoutErrors() throws IOException {
     assertThat(run(cache, "", "redis-cli", "--memkeys"))
         .contains("Sampled 2002 keys in the keyspace!")
         .doesNotContain("ERR");
@@ -93,7 +93,7 @@ final class RedisToolsIT {
   @Test
   void redisCliStatPrintsTheKeyCount() throws IOException {
     String port = Integer.toString(cache.port());
-    // Line by line, for it never ends by itself.
+    // The command never exits, so its output must be line-buffered.
     Process process =
         new ProcessBuilder("stdbuf", "-oL", "redis-cli", "-p", port, "--stat")
             .redirectErrorStream(true)
@@ -108,7 +108,7 @@ final class RedisToolsIT {
   }
 
   @Test
-  void inlineScriptsOfCommands() throws IOException {
+  void redisCliRunsCommandsFromStandardInput() throws IOException {
     assertThat(run(cache, "SET key:1 \"hello world\"\nGET key:1\nTYPE hash\n", "redis-cli"))
         .contains("OK")
         .contains("hello world")

@@ -25,7 +25,7 @@ import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.csc.CacheConfig;
 import redis.clients.jedis.csc.CacheFactory;
 
-/** The caches inside Lettuce and Jedis, which get invalidation messages. */
+/** Tests invalidation of the client-side caches of Lettuce and Jedis. */
 final class TrackingIT {
 
   private static RunningCache cache;

@@ -1,4 +1,4 @@
-/** Clients that are not ours, against a cache in this process. */
+/** Tests third-party clients against a cache in this process. */
 @NullMarked
 package dev.trimaran.cache.node.clients;
 

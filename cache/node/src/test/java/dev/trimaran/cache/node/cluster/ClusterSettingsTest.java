@@ -191,7 +191,7 @@ class ClusterSettingsTest {
     SimulatedClient operator = story.at("n4");
     assertThat(story.ask(operator, "AUTH old")).isEqualTo("OK");
     story.begin(operator, "SHUTDOWN");
-    story.run(7000); // The stop waits for the reply to the first client.
+    story.run(7000); // Shutdown waits for the reply to the first client.
     assertThat(story.cluster.running).containsKey("n5").doesNotContainKey("n4");
   }
 

@@ -70,7 +70,7 @@ final class DeparturesTest {
   }
 
   @Test
-  void theLastNodeWithDataStays() {
+  void theLastNodeThatStoresDataCannotLeave() {
     startWithOneKey(1);
     var table = cluster.table.now;
     for (var next = Departures.next(table, Set.of());

@@ -18,8 +18,8 @@ import java.util.stream.IntStream;
  * restart on those disks, all nodes may be killed, and finally the disks are repaired.
  *
  * <ul>
- *   <li>Availability: while the fault lasts, every running node serves reads of every virtual node.
- *       It also serves writes if {@code min-copies} nodes have a healthy disk.
+ *   <li>Availability: while the fault lasts, every running node serves reads of every shard. It
+ *       also serves writes if {@code min-copies} nodes have a healthy disk.
  *   <li>Durability: with {@code appendfsync always}, no acknowledged write is lost. The other fsync
  *       policies may lose writes from around the start of a fault or a crash. With snapshots only,
  *       a crash may lose any earlier write.

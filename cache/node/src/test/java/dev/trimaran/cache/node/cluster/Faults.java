@@ -109,7 +109,7 @@ final class Faults {
     }
   }
 
-  /** The operator gives up a node that has crashed. The node returns anyway, with its files. */
+  /** The operator declares a crashed node lost. The node later restarts with its files anyway. */
   private void declareLost(String name) {
     busy.add(name);
     cluster.kill(name);
@@ -124,8 +124,8 @@ final class Faults {
   }
 
   /**
-   * Cuts the power of all nodes. One replica of a virtual node may lose its directory, and another
-   * may return more than a minute later than the rest.
+   * Cuts the power of all nodes. One replica of a shard may lose its directory, and another may
+   * return more than a minute later than the rest.
    */
   void outage() {
     List<Member> replicas = cluster.table.now.row(random.nextInt(cluster.shape.vnodes())).inSync();

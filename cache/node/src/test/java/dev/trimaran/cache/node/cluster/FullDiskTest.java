@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A node that cannot write to its disk stops counting, and reads continue. */
+/** A node that cannot write to its disk does not count toward a quorum, and reads continue. */
 final class FullDiskTest {
 
   private static final List<String> NODES = List.of("n1", "n2", "n3");
@@ -55,7 +55,7 @@ final class FullDiskTest {
   }
 
   @Test
-  void oneRestartedReplicaOfThreeWaitsForASecond() {
+  void oneRestartedReplicaOfThreeWaitsForAnotherReplica() {
     Scenario story = logging(3, 1);
     String full = story.copy("k");
     story.cluster.fillDisk(full, 0);

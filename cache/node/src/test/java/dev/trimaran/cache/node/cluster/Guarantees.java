@@ -69,8 +69,8 @@ final class Guarantees {
   private Guarantees() {}
 
   /**
-   * Returns whether a write must survive, whenever the nodes return. It "survives unless a majority
-   * of the set fails at the same time", and with an fsync "a power failure of all nodes".
+   * Returns whether a write must survive, no matter when the nodes return. It "survives unless a
+   * majority of the set fails at the same time", and with an fsync "a power failure of all nodes".
    *
    * @param setSize the number of in-sync replicas when the write was acknowledged
    */
@@ -107,8 +107,8 @@ final class Guarantees {
   }
 
   /**
-   * Returns within which time the shard must serve requests if nothing else happens, or nothing if
-   * it may stay unavailable.
+   * Returns the maximum time until the shard serves requests, assuming no further faults. The
+   * result is empty if the shard may stay unavailable.
    */
   static OptionalLong reopensWithinMs(Situation now) {
     if (now.isMajorityOfSetUnreachable()) {

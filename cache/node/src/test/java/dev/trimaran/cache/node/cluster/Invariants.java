@@ -61,7 +61,7 @@ final class Invariants {
     }
   }
 
-  /** Checks each failover, and records the virtual nodes that are allowed to have lost writes. */
+  /** Checks each failover, and records the shards that are allowed to have lost writes. */
   void tableChanged(OwnershipTable before, OwnershipTable next) {
     next.nodes().values().stream()
         .filter(node -> node.state() == RingNode.State.LOST)
@@ -87,7 +87,7 @@ final class Invariants {
     return cache != null && cache.node.view().self().equals(member);
   }
 
-  /** A virtual node must not open empty while a stopped node has it in its log. */
+  /** A shard must not open empty while a stopped node has it in its log. */
   private void checkOnlyCopy(int vnode, Row before, OwnershipTable next) {
     Member primary = next.row(vnode).primary();
     if (!cluster.shape.logs()

@@ -130,7 +130,7 @@ final class LargeValuesTest {
     assertThat(story.ask(survivor, "HPERSIST h FIELDS 2 2 kept2")).isEqualTo("[1, -1]");
   }
 
-  /** Leaves out the number of chunks, which depends on the entries that have been deleted. */
+  /** Omits the number of chunks, which depends on the entries that have been deleted. */
   private static String describeStream(Scenario story, SimulatedClient client) {
     return story
         .ask(client, "XINFO STREAM s FULL COUNT 0")

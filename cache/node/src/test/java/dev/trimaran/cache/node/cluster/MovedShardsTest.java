@@ -123,7 +123,7 @@ final class MovedShardsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void aReplicaTakesOverAlthoughNoDiskIsWritable(boolean logs) {
+  void failoverSucceedsAlthoughNoDiskIsWritable(boolean logs) {
     Scenario story = logs ? saved(1, 1, SimulatedCluster.Shape.FSYNC_ALWAYS) : saved(1, 1);
     String replica = story.copy("k0");
     story.cluster.running.keySet().forEach(name -> story.cluster.fillDisk(name, 0));
@@ -133,7 +133,7 @@ final class MovedShardsTest {
   }
 
   @Test
-  void anUnsavedReplicaWaitsForItsMarkButNotIndefinitely() {
+  void anUnsavedReplicaJoinsTheInSyncSetAfterATimeoutIfItsMarkerIsLost() {
     Scenario story = saved(1, 1);
     String full = story.other("k0");
     story.ask(story.at(full), "CONFIG SET stop-writes-on-bgsave-error no");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The cluster never gives up or erases the only copy of a key without an operator's command. */
+/** The cluster never abandons or erases the only replica of a key without an operator's command. */
 @Tag("slow")
 final class OnlyCopyTest {
 
@@ -53,7 +53,7 @@ final class OnlyCopyTest {
       scenario.run(thenRunMs);
     }
 
-    /** Kills all nodes, and restarts all but the primary, which then has the only copy. */
+    /** Kills all nodes, and restarts all but the primary, which then has the only replica. */
     Story withOnlyCopyAbsent(long thenRunMs) {
       NODES.forEach(cluster::kill);
       cluster.loseDirectory(replica);
@@ -174,7 +174,7 @@ final class OnlyCopyTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"SAVE", "CONFIG SET appendonly yes"})
-  void persistenceThatBeginsAtRunTimeCounts(String request) {
+  void aShardWaitsForANodeThatEnabledPersistenceAtRunTime(String request) {
     Story story = new Story(LOGGED.with(Durability.NONE));
     assertThat(story.ask(story.primary, request)).isEqualTo("OK");
     story.scenario.run(1500);

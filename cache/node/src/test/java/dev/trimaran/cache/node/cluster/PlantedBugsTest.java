@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Stories in which the sound rules keep a promise, and a planted bug breaks it. */
+/** Each scenario checks a guarantee that holds normally and is violated with a planted bug. */
 final class PlantedBugsTest {
 
   private static void check(

@@ -22,7 +22,7 @@ final class RecoveryObserver {
 
   static final String KEY = "k";
 
-  /** A node that returns this shortly before a decision comes too late for it. */
+  /** A decision may ignore a node that returned less than this long before it. */
   private static final long NOTICE_MS = Guarantees.TIMEOUT_MS / 2;
 
   private final class Node {
@@ -188,7 +188,8 @@ final class RecoveryObserver {
         cluster.nowMs() - node.sinceMs < noticeMs
             && node.presence != Presence.DOWN
             && node.presence != Presence.PAUSED;
-    // A replica that outlasted the primary may have been fenced. That permits a decision, but does
+    // A replica that was still running after the primary failed may have been fenced. That permits
+    // a decision, but does
     // not require one, because a new controller must fence it again.
     boolean mayBeFenced = noticeMs > 0 && node.backMs > openMs;
     return new Guarantees.Node(
@@ -259,7 +260,7 @@ final class RecoveryObserver {
   }
 
   /**
-   * Fails unless the guarantees allow that the write is gone. All nodes must have returned.
+   * Fails unless the guarantees allow the loss of the write. All nodes must have returned.
    *
    * @param isUndetectable whether the files that lack the write show no sign of that
    */

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
  *
  * @param failures the replicas that fail together, in the order of their return
  * @param isLate whether the one long gap, which precedes the last return or follows the second
- *     fault, outlasts every limited wait of the controller or none. Otherwise each node returns as
- *     soon as the previous node has loaded.
+ *     fault, is longer than all of the controller's timeouts, rather than shorter than all of them.
+ *     Apart from that gap, each node returns as soon as the previous node has loaded.
  * @param loadMs how long a restarted node reads its files
  */
 record RecoverySequence(
@@ -28,7 +28,8 @@ record RecoverySequence(
   /**
    * The cluster before the failures.
    *
-   * @param hasLag whether the last replica is cut off until the failures, and so misses the write
+   * @param hasLag whether the last replica is partitioned until the failures, and so misses the
+   *     write
    */
   record Setup(int copies, int minCopies, Storage storage, boolean hasLag, Move move) {
     Setup(int copies, int minCopies, Storage storage, boolean hasLag) {
@@ -52,7 +53,7 @@ record RecoverySequence(
 
   enum Fault {
     KILL,
-    /** Loses everything that was not synced, which includes the write unless all writes are. */
+    /** Loses all unsynced data, which includes the write unless every write is synced. */
     POWER_LOSS,
     PAUSE,
     /** A kill, after which a bit of the snapshot is flipped. */
@@ -214,8 +215,8 @@ record RecoverySequence(
       // Without a lag, the replicas 1 and 2 are interchangeable.
       boolean isMirrored = replica == 2 && !setup.hasLag() && !contains(earlier, 1);
       for (Fault fault : faults) {
-        // A damaged node offers no data, so it only returns first. The only replica would not
-        // start.
+        // A damaged node has no data to offer, so it only returns first. With a single replica, a
+        // damaged node would not start.
         boolean isPossible = !fault.damagesFiles() || (earlier.isEmpty() && setup.copies() > 1);
         // A replica that lacks the write loses nothing more in a power loss than in a kill.
         boolean isLagging = setup.hasLag() && replica == setup.copies() - 1;

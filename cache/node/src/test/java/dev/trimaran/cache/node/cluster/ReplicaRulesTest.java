@@ -49,7 +49,7 @@ final class ReplicaRulesTest {
   }
 
   @Test
-  void aReplicaAppliesNoUnitAfterItsChecksums() {
+  void aReplicaAppliesNoWritesDuringAChecksumComparison() {
     check(
         ClusterBug.UNIT_AFTER_CHECKSUMS,
         story -> {

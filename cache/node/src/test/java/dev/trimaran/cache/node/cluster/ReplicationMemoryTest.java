@@ -26,7 +26,10 @@ final class ReplicationMemoryTest {
   private final String replica = story.copy("k");
   private long peakBytes;
 
-  /** Restarts a node with a heap of 32 MiB, which leaves 12 MiB for data and up to 17 for work. */
+  /**
+   * Restarts a node with a heap of 32 MiB, which leaves 12 MiB for data and up to 17 MiB of working
+   * memory.
+   */
   private void shrink(String name) {
     cluster.heaps.put(name, 32L * MIB);
     cluster.stop(name);
@@ -140,7 +143,7 @@ final class ReplicationMemoryTest {
   }
 
   @Test
-  void thePrimaryRejectsWhatASmallerReplicaCannotApply() {
+  void thePrimaryRejectsAWriteThatIsTooLargeForAReplica() {
     shrink(replica);
     SimulatedClient client = story.at(primary);
     assertThat(cluster.ask(client, List.of("SET", "k", "x".repeat(8 * MIB))))
@@ -170,7 +173,7 @@ final class ReplicationMemoryTest {
   }
 
   @Test
-  void aReplicaThatHasLostItsRoomSinceItsReportCatchesUpLater() {
+  void aReplicaThatUnexpectedlyRunsOutOfMemoryCatchesUpLater() {
     shrink(replica);
     MemoryPool others = cluster.cache(replica).memory.pool(Purpose.KV_CALLS);
     others.add(16L * MIB);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** A request that is sent again after a failover or handover means what it first meant. */
+/** A request keeps its original semantics when it is retried after a failover or handover. */
 final class RequestsInFlightTest {
 
   private static final String INCREMENT = "return(redis.call('incr',KEYS[1]))";

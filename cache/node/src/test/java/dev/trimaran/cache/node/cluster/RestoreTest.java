@@ -162,7 +162,7 @@ final class RestoreTest {
 
   @Test
   @Tag("slow")
-  void aRestoreSurvivesRestartsAndWaitsForANodeThatIsNoVoter() {
+  void aRestoreSurvivesRestartsAndWaitsForANonVoter() {
     SimulatedCluster cluster = newCluster(SHARDED.with(Shape.FSYNC_ALWAYS));
     List<String> voters = List.of("n1", "n2", "n3");
     start(cluster, "n1", "old");

@@ -39,9 +39,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Nodes of a cluster in this process, on free ports of loopback. A plain object keeps their table.
- */
+/** Runs a cluster in this process, on free loopback ports, with an in-memory ownership table. */
 public final class RunningCluster implements AutoCloseable {
 
   private static final int VOTERS = 3;
@@ -59,19 +57,19 @@ public final class RunningCluster implements AutoCloseable {
   private final Map<String, InetSocketAddress> addresses = new HashMap<>();
   private OwnershipTable table = OwnershipTable.EMPTY;
 
-  /** Without nodes. */
+  /** Creates a cluster without starting any node. */
   public RunningCluster(int vnodes, @Nullable Path directory, CacheConfig.Durability durability) {
     this.vnodes = vnodes;
     this.directory = directory;
     this.durability = durability;
   }
 
-  /** Three nodes that keep nothing. */
+  /** Starts three nodes without persistence. */
   public static RunningCluster start(int vnodes) throws IOException {
     return new RunningCluster(vnodes, null, CacheConfig.Durability.NONE).start(1, 2, 3);
   }
 
-  /** Starts nodes, and waits until all data is in its place. */
+  /** Starts nodes, and waits until all replicas are on their planned nodes. */
   public RunningCluster start(int... numbers) throws IOException {
     for (int number : numbers) {
       launch(number, "secret", false);
@@ -175,7 +173,7 @@ public final class RunningCluster implements AutoCloseable {
         () -> sum("ring_ready") == running.size() && sum("ring_vnodes_moving") == 0);
   }
 
-  /** Stops nodes at once, as a signal does. */
+  /** Stops nodes concurrently and gracefully, as SIGTERM does. */
   public void stop(int... numbers) throws IOException {
     List<Running> some = Arrays.stream(numbers).mapToObj(running::remove).toList();
     try (ExecutorService side = Executors.newVirtualThreadPerTaskExecutor()) {

@@ -27,7 +27,10 @@ final class SimulatedBus implements BusPort, Network.Receiver {
     this.receiver = receiver;
   }
 
-  /** Returns the most replication bytes that one flush has sent to a node since the last call. */
+  /**
+   * Returns the maximum number of replication bytes that one flush has sent to a node since the
+   * last call.
+   */
   long takeMaxBurstBytes() {
     long bytes = maxBurstBytes;
     maxBurstBytes = 0;

@@ -231,7 +231,7 @@ final class SimulatedCache {
     });
   }
 
-  /** Called after the simulation has ended this process. */
+  /** Called after the simulation has terminated this process. */
   void ended() {
     state = State.EXITED;
     execution.release();

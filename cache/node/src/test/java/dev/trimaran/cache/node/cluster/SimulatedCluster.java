@@ -124,7 +124,7 @@ final class SimulatedCluster {
   final SimulatedTable table;
   final Invariants invariants = new Invariants(this);
 
-  /** When each virtual node last may have lost writes, because a majority of its replicas did. */
+  /** For each shard, the last time that a majority of its replicas may have lost writes. */
   final Map<Integer, Long> mayHaveLostWritesNanos = new TreeMap<>();
 
   @Nullable Throwable failure;
@@ -346,10 +346,7 @@ final class SimulatedCluster {
     return table.now.row(vnode(key));
   }
 
-  /**
-   * Runs until every virtual node is where the plan puts it, and checks that its replicas are
-   * equal.
-   */
+  /** Runs until every shard is placed as planned, and checks that its replicas are equal. */
   void settle() {
     for (int tenths = 0; !unsettled().isEmpty(); tenths++) {
       if (tenths == MAX_SETTLE_SECONDS * 10) {

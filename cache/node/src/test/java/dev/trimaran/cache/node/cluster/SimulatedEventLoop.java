@@ -122,7 +122,7 @@ final class SimulatedEventLoop extends AbstractScheduledEventExecutor implements
     return register(promise);
   }
 
-  // The loop ends only when the simulation ends its process.
+  // The loop stops only when the simulation terminates its process.
 
   @Override
   public Future<?> shutdownGracefully(long quietPeriod, long timeout, TimeUnit unit) {

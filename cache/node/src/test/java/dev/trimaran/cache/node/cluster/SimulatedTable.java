@@ -29,9 +29,7 @@ final class SimulatedTable {
   /** The voters that are partitioned from the others, or paused. */
   final Set<String> away = new TreeSet<>();
 
-  /**
-   * The voters whose Raft log is out of space. They reject proposals and give up the leadership.
-   */
+  /** The voters whose Raft log is out of space. They reject proposals and step down as leader. */
   final Set<String> full = new TreeSet<>();
 
   /** The probability that a command is lost, and also that it is delayed by seconds. */

@@ -9,7 +9,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A cluster of one virtual node is one Redis that outlives a node. */
+/** An unsharded cluster behaves like a single Redis server that survives the failure of a node. */
 final class UnshardedClusterTest {
 
   private final Scenario story = new Scenario(1);

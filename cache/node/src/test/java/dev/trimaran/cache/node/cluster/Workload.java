@@ -53,7 +53,7 @@ final class Workload {
   private final String writeLevel;
   private final List<Operation> history = new ArrayList<>();
 
-  /** By key, the members that a reply has shown to be in the set, and when its request began. */
+  /** For each set key, the members that a reply has confirmed, with the request's start time. */
   private final SortedMap<String, Map<String, Long>> members = new TreeMap<>();
 
   /** Keys that were set once, and when a reply first showed each to be gone. */
@@ -281,8 +281,8 @@ final class Workload {
   }
 
   /**
-   * Checks what holds even if a shard has lost writes: a loss takes a value back to an earlier one,
-   * and never invents, repeats or moves a write within it.
+   * Checks the properties that hold even if a shard has lost writes: a loss reverts a value to an
+   * earlier state, and never invents, repeats or moves a write within it.
    */
   private static void checkValues(List<Operation> all, String last) {
     Map<String, Operation> writes = new HashMap<>();

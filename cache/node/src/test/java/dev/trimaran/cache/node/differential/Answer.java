@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
 
 /**
  * One complete reply: its type byte, its raw bytes, the text of a scalar, the items of an aggregate
- * (keys and values in turn for a map). Types {@code 0} (closed) and {@code ?} (silent) are ours.
+ * (keys and values alternate for a map). Types {@code 0} (closed) and {@code ?} (timed out) are
+ * markers of this test, not RESP types.
  */
 record Answer(char type, byte[] raw, byte[] text, List<Answer> items) {
 
@@ -30,7 +31,7 @@ record Answer(char type, byte[] raw, byte[] text, List<Answer> items) {
     return new Answer(type, raw, NONE, List.copyOf(items));
   }
 
-  /** Several answers in a row as one, such as the messages of a subscriber. */
+  /** Combines consecutive replies, such as the messages of a subscriber, into one. */
   static Answer row(List<Answer> items) {
     StringBuilder raw = new StringBuilder();
     items.forEach(item -> raw.append(item.rawText()));
@@ -45,7 +46,7 @@ record Answer(char type, byte[] raw, byte[] text, List<Answer> items) {
     return type == '-' || lost();
   }
 
-  /** Whether the connection was lost instead of an answer, or in the middle of several. */
+  /** Whether the connection closed or timed out before the reply was complete. */
   boolean lost() {
     return this == CLOSED || this == SILENT || items.stream().anyMatch(Answer::lost);
   }
@@ -72,7 +73,7 @@ record Answer(char type, byte[] raw, byte[] text, List<Answer> items) {
     return leaves;
   }
 
-  /** The reply for a reader: control characters escaped, what repeats one letter cut short. */
+  /** Formats the reply for a report, escaping control characters and abbreviating repetitions. */
   String readable() {
     String shown = REPEATED.matcher(Words.quoted(raw)).replaceAll("$1...");
     return shown.length() <= 1500 ? shown : shown.substring(0, 1500) + "... " + raw.length + " B";

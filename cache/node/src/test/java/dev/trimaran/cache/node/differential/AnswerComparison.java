@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Compares the answers of a sequence one after another. It knows what a transaction has queued, so
- * that each reply within EXEC's is judged as its command asks.
+ * Compares the replies of a sequence in order. It tracks the commands that a transaction has
+ * queued, so that each element of the EXEC reply is compared by its own command's rule.
  */
 final class AnswerComparison {
 
@@ -19,7 +19,7 @@ final class AnswerComparison {
     this.explained = explained;
   }
 
-  /** Begins a step: forgets the answers of the step before. */
+  /** Begins a step, and discards the replies of the previous step. */
   void beginStep() {
     toldLeft.clear();
     toldRight.clear();

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A connection that is lost hides all that follows, so it is never an agreement by accident. */
+/** A lost connection hides all later replies, so it counts as a match only where it is expected. */
 final class AnswerComparisonTest {
 
   private final AnswerComparison comparison;

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A whole cluster is one Redis on each of its nodes, and its copy has what its primary has. */
+/** Every node of an unsharded cluster replies like Redis, and the replica matches the primary. */
 @Tag("soak")
 final class ClusterDifferentialIT {
 
@@ -72,7 +72,7 @@ final class ClusterDifferentialIT {
     }
   }
 
-  /** Reads with QUORUM let the copy compare the versions of their keys. */
+  /** QUORUM reads make the replica compare its key versions with the primary's. */
   @Test
   @Tag("slow")
   void theReplicaMatchesThePrimaryAfterRandomCommands() throws IOException {

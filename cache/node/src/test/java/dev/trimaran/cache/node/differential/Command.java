@@ -8,13 +8,13 @@ import java.util.stream.Collectors;
 /**
  * One command of a step.
  *
- * @param words name and arguments; a word {@code $x} stands for what was stored under {@code x}
- * @param judgement how the two answers are compared
- * @param route over which connection, and how it is sent and answered
+ * @param words name and arguments; a word {@code $x} stands for the reply stored under {@code x}
+ * @param judgement how the two replies are compared
+ * @param route the connection to use, and how to send the command and read its reply
  */
 record Command(List<byte[]> words, ComparisonRule judgement, Route route) {
 
-  /** How a command is sent. Connection 1 is the sequence's own; others live as long as a step. */
+  /** How a command is sent. Connection 1 lasts for the whole sequence, and others for one step. */
   record Route(int connection, Mode mode, String store, Kept kept) {
     static final Route PLAIN = new Route(1, Mode.CALL, "", Kept.OWN);
   }
@@ -27,17 +27,17 @@ record Command(List<byte[]> words, ComparisonRule judgement, Route route) {
   }
 
   enum Mode {
-    /** Sent, and one answer read. */
+    /** Sends the command and reads one reply. */
     CALL,
-    /** Sent only: it may block. */
+    /** Sends the command without reading its reply, because it may block. */
     SEND,
     /** Sends nothing, and reads the reply to an earlier command. */
     RECEIVE,
-    /** Sent with a mark behind it; everything that comes before the mark is the answer. */
+    /** Sends the command and a marker, and reads everything up to the marker as the reply. */
     STREAM,
-    /** Repeated with {@code $cursor} until that is 0; all replies together are the answer. */
+    /** Repeats the command until {@code $cursor} is 0, and combines all replies. */
     LOOP,
-    /** The only word is written as it is, the sending side closed, all that comes is the answer. */
+    /** Writes raw bytes, half-closes the connection, and reads until the server closes it. */
     RAW
   }
 
@@ -53,7 +53,7 @@ record Command(List<byte[]> words, ComparisonRule judgement, Route route) {
     return new Command(words, other, route);
   }
 
-  /** As it would be typed into redis-cli, after the number of its connection if not the first. */
+  /** Formats the command for redis-cli, prefixed with its connection number unless that is 1. */
   String line() {
     List<String> shown = new ArrayList<>();
     if (route.connection() != 1) {

@@ -14,13 +14,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The commands of one family, read from {@code differential/<family>.txt}. A line is a step, its
- * commands parted by {@code ;}. A line begins with its weight (a number, else 1) and {@code !} if
- * no argument may be spoiled. A command begins with its judgement ({@code @set}), the name that its
- * answer is kept under ({@code =x}, or {@code =<x} to give both servers the left one's, {@code =>x}
- * the right one's) and its route: {@code 2>} over a second connection, {@code 2>>} sent only,
- * {@code 2<} answered, {@code 2~} as a stream, {@code %} a loop over a cursor, {@code 2raw} bytes
- * as they are.
+ * The command templates of one family, read from {@code differential/<family>.txt}. Each line is a
+ * step, whose commands are separated by {@code ;}. A line may start with a weight (1 by default),
+ * and with {@code !} if its arguments must not be corrupted. A command may start with a comparison
+ * rule ({@code @set}), a variable that stores its reply ({@code =x}) and a route ({@code 2>}). See
+ * {@code differential/README.md} for the full syntax.
  */
 record CommandGrammar(String family, List<Line> lines, Pools pools) {
 
@@ -126,7 +124,7 @@ record CommandGrammar(String family, List<Line> lines, Pools pools) {
     };
   }
 
-  /** The lines of a resource that say something: no comments, no empty ones. */
+  /** Returns the lines of a resource, omitting comments and empty lines. */
   static List<String> lines(String resource) throws IOException {
     String path = "differential/" + resource;
     try (InputStream stream = CommandGrammar.class.getClassLoader().getResourceAsStream(path)) {
@@ -140,7 +138,7 @@ record CommandGrammar(String family, List<Line> lines, Pools pools) {
     }
   }
 
-  /** The names of all commands that are written out. */
+  /** Returns the command names that appear literally in the templates. */
   Set<String> names() {
     Set<String> names = new TreeSet<>();
     for (Line line : lines) {
@@ -149,7 +147,7 @@ record CommandGrammar(String family, List<Line> lines, Pools pools) {
     return names;
   }
 
-  /** The table without the steps in which one of these commands may stand. */
+  /** Returns this table without the steps that may use one of the given commands. */
   CommandGrammar without(Set<String> missing) {
     return new CommandGrammar(
         family,
@@ -161,7 +159,7 @@ record CommandGrammar(String family, List<Line> lines, Pools pools) {
         pools);
   }
 
-  /** A step of a line drawn by weight. */
+  /** Generates a step from a line that is chosen at random by weight. */
   Step draw(DrawContext draw) {
     int chance = draw.random().nextInt(lines.stream().mapToInt(Line::weight).sum());
     int at = 0;

@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * Where the keys of each command are, and what it does to them, as redis-server 7.0.15 reports it
- * in {@code COMMAND INFO}: permissions on keys follow it.
+ * Key positions and flags must match {@code COMMAND INFO} of redis-server 7.0.15, because ACL key
+ * permissions depend on them.
  */
 final class CommandKeysTest {
 

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 
-/** Makes a command wrong, or write itself differently. */
+/** Corrupts a command's arguments, or changes their letter case. */
 final class CommandMutator {
 
   /**
-   * No large number, which in the wrong place may be a gigabyte or a long wait; and no small one
-   * above zero, which may be an expiry that chance decides.
+   * Contains no positive numbers. A large number could cause a huge allocation or a long wait, and
+   * a small number could set a TTL that makes the result depend on timing.
    */
   private static final List<String> JUNK =
       List.of("", "abc", "-1", "0", "nan", "NX", "COUNT", "(1", "\0\r\n", "*");

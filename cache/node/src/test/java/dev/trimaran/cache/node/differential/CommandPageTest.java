@@ -33,7 +33,7 @@ final class CommandPageTest {
       Path.of("src", "test", "resources", "redis-7.0.15-commands.txt");
   private static final Pattern ROW = Pattern.compile("\\n\\| ([^|]+) \\| `([^`]+)`");
 
-  /** By family, in capitals. */
+  /** The node's command names in upper case, grouped by family. */
   private static final Map<String, Set<String>> COMMANDS = new TreeMap<>();
 
   @BeforeAll
@@ -84,7 +84,10 @@ final class CommandPageTest {
     return rows.stream().flatMap(Set::stream).collect(toCollection(TreeSet::new));
   }
 
-  /** What only {@code some} have. The name of a container that they share stands for itself. */
+  /**
+   * Returns the commands that only {@code some} has. Subcommands are listed, together with their
+   * container command, only if both sets have that container.
+   */
   private static Set<String> without(Set<String> some, Set<String> others) {
     return some.stream()
         .filter(name -> !others.contains(name))

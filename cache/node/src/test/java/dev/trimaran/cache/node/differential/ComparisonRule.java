@@ -11,13 +11,13 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** How two answers to the same command are compared. Errors are always compared byte for byte. */
+/** How two replies to the same command are compared. Errors are always compared byte for byte. */
 enum ComparisonRule {
   /** The same bytes. */
   EXACT,
   /** The same items in any order. */
   SET,
-  /** The same pairs (a map, or a flat row of keys and values) in any order. */
+  /** The same pairs (a map, or a flat array of keys and values) in any order. */
   PAIRS,
   /** The same at every depth, in any order. */
   DEEP,
@@ -30,19 +30,19 @@ enum ComparisonRule {
   /** An integer, or an array of integers, within a tolerance. Negative values must be equal. */
   TIME,
   /**
-   * The same bytes, except that times of a stream are near, and that its tree's nodes and what
-   * {@link StreamReplies} removes do not count.
+   * The same bytes, except that stream timestamps have a tolerance. The radix tree's node count and
+   * the fields that {@link StreamReplies} removes are ignored.
    */
   STREAM,
   /** The same items, except that numbers may differ in their last digits. */
   ROUNDED,
-  /** Chance chose: the same shape, with elements from the answer to the command before. */
+  /** For random results: the same structure, with elements from the previous command's reply. */
   RANDOM,
   /** After a random removal, the earlier elements must remain, except for the removed elements. */
   REST,
   /** The same types and lengths. */
   SHAPE,
-  /** The connection is closed, as the step wants it: everywhere else that is a difference. */
+  /** Both servers close the connection. Under any other rule, that is a difference. */
   CLOSED,
   /** Not compared. */
   ANY;
@@ -53,7 +53,7 @@ enum ComparisonRule {
     return valueOf(name.toUpperCase(Locale.ROOT));
   }
 
-  /** Whether the two agree, whatever the answers before. */
+  /** Returns whether two replies match, without considering earlier replies. */
   boolean agree(Answer left, Answer right) {
     if (this == CLOSED || left.lost() || right.lost()) {
       return this == CLOSED && left == Answer.CLOSED && right == Answer.CLOSED;
@@ -101,7 +101,7 @@ enum ComparisonRule {
     return a == b || (a >= 0 && b >= 0 && Math.abs(a - b) <= TOLERANCE);
   }
 
-  /** A time follows its name, or is the last number but one of a pending entry. */
+  /** A time value follows its field name, or is the second-to-last number of a pending entry. */
   private static boolean sameButForTimes(Answer left, Answer right) {
     List<Answer> items = left.items();
     if (items.isEmpty() || left.type() != right.type() || items.size() != right.items().size()) {
@@ -121,7 +121,7 @@ enum ComparisonRule {
     return true;
   }
 
-  /** The form in which two agreeing answers are the same text. */
+  /** Returns a canonical form, which is equal for matching replies. */
   String form(Answer answer) {
     if (!answer.aggregate()) {
       return this == RANDOM || this == SHAPE ? shape(answer) : answer.rawText();
@@ -185,9 +185,9 @@ enum ComparisonRule {
   }
 
   /**
-   * Whether one server is true to itself.
+   * Whether a server's latest reply is consistent with its earlier replies.
    *
-   * @param answers its answers so far in this step; the last one is judged
+   * @param answers the server's replies so far in this step
    */
   boolean consistent(List<Answer> answers) {
     Answer last = answers.get(answers.size() - 1);

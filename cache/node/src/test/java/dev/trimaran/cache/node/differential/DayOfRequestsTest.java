@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * A day in virtual time: clients come, send all there is to send, rightly and wrongly, break off
- * and go. Memory stays below its limit, and nothing of them is left behind.
+ * Simulates a day in which clients connect, send valid and invalid commands of every family, and
+ * disconnect, sometimes abruptly. Memory must stay below its limit and must not leak.
  */
 @Tag("slow")
 final class DayOfRequestsTest implements Journal {
@@ -115,7 +115,7 @@ final class DayOfRequestsTest implements Journal {
   @Override
   public void end() {}
 
-  /** A client whose shell is the test. */
+  /** A client whose I/O is driven by the test. */
   private final class Peer implements Outbox {
 
     private final RequestParser parser = new RequestParser(RequestLimits.DEFAULT);
@@ -125,7 +125,7 @@ final class DayOfRequestsTest implements Journal {
     private final Client client = engine.open(this);
     private boolean over;
 
-    /** A few bytes of what it has to say, whole requests as a rule. */
+    /** Sends the next request, and occasionally corrupts it. */
     void send() {
       if (next.isEmpty()) {
         sequences.sequence(nextSequence++).forEach(step -> next.addAll(step.commands()));
@@ -135,7 +135,7 @@ final class DayOfRequestsTest implements Journal {
         case 0 -> random.nextBytes(bytes);
         case 1 -> bytes[random.nextInt(bytes.length)]++;
         default -> {
-          // as it should be
+          // Sends the request unchanged.
         }
       }
       receive(bytes);

@@ -1,9 +1,9 @@
 package dev.trimaran.cache.node.differential;
 
 /**
- * Two answers that do not agree.
+ * Two replies that do not match.
  *
- * @param step the index of the step, or the number of steps when what was left differs
+ * @param step the index of the step, or the number of steps if the final keyspaces differ
  * @param command the name of the command
  * @param line the command as a redis-cli line
  */

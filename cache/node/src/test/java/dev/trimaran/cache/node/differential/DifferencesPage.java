@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The page that explains the differences, found above the directory that the test runs in. */
+/** Locates the page that documents the differences, searching upward from the working directory. */
 final class DifferencesPage {
 
   private static final Path PAGE = Path.of("cache/node/src/test/resources/differential/README.md");

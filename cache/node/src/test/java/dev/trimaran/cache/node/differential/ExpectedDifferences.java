@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * The differences that are meant, one a line in {@code explained.txt}: {@code id => command => left
- * => right}, three regular expressions over the readable line and answers. Each id has its row in
+ * The intentional differences from Redis. Each line of {@code explained.txt} has an ID and three
+ * regular expressions, which match the command and the left and right replies. Each ID has a row in
  * src/test/resources/differential/README.md.
  */
 final class ExpectedDifferences {
@@ -39,7 +39,7 @@ final class ExpectedDifferences {
     return entries.stream().map(Entry::id).distinct().toList();
   }
 
-  /** How often each was met. */
+  /** Returns how often each expected difference occurred. */
   Map<String, Long> met() {
     return met;
   }

@@ -10,7 +10,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/** Stands before a server and changes each occurrence of one text in what clients send. */
+/** A proxy that replaces every occurrence of a string in the requests of clients. */
 final class MutantProxy implements AutoCloseable {
 
   private final ServerSocket listener;
@@ -18,7 +18,7 @@ final class MutantProxy implements AutoCloseable {
   private final String from;
   private final String to;
 
-  /** {@code to} must be as long as {@code from}; a request that is split between reads escapes. */
+  /** Both strings must have the same length. An occurrence that spans two reads is not replaced. */
   MutantProxy(InetSocketAddress server, String from, String to) throws IOException {
     this.server = server;
     this.from = from;
@@ -42,7 +42,7 @@ final class MutantProxy implements AutoCloseable {
         Thread.ofVirtual().start(() -> copy(behind, client, false));
       }
     } catch (IOException e) {
-      // closed: the test is over
+      // The proxy was closed at the end of the test.
     }
   }
 
@@ -57,7 +57,7 @@ final class MutantProxy implements AutoCloseable {
         output.write(Answer.latin(mutate ? text.replace(from, to) : text));
       }
     } catch (IOException e) {
-      // one of the two has closed, and so does the other now
+      // One socket was closed, so the other is closed too.
     }
   }
 

@@ -66,7 +66,7 @@ final class OperatorsTest {
   }
 
   @Test
-  void aSleepIsSeenInSlowlogAndLatency() throws IOException {
+  void debugSleepAppearsInTheSlowLogAndTheLatencyMonitor() throws IOException {
     try (RunningCache node = RunningCache.startLikeRedis("yes");
         RespConnection client = new RespConnection(node.address())) {
       assertThat(client.call("LATENCY", "GRAPH", "command").rawText())

@@ -8,13 +8,14 @@ import java.util.Map;
 import java.util.Random;
 
 /**
- * The words that arguments are drawn from, by kind; small pools, so that commands meet. Read from
- * {@code pools.txt}: {@code kind: word word ...}, a word before {@code |} is drawn four times as
- * often as one behind it, and {@code <other>} draws from another kind. Some kinds are made here.
+ * Pools of argument values, by kind. The pools are small, so that commands often use the same keys
+ * and values. Each line of {@code pools.txt} has the form {@code kind: word word ...}. A word
+ * before {@code |} is drawn four times as often as a word after it, and {@code <other>} draws from
+ * another kind. This class generates the values of some kinds.
  */
 final class Pools {
 
-  /** {@code OLD_ID} is one of the last so many of {@code NEW_ID}. */
+  /** The number of recent {@code NEW_ID} values from which {@code OLD_ID} is drawn. */
   private static final int RECENT_IDS = 20;
 
   private record Pool(List<String> often, List<String> seldom) {}
@@ -69,15 +70,16 @@ final class Pools {
   }
 
   /**
-   * Seconds that no other expiry of this sequence is near to: more and less in turn, so that GT and
-   * LT say yes and no, and the moment of the command never decides.
+   * Returns a TTL in seconds that is far from all others in this sequence, so that comparisons do
+   * not depend on timing. Values alternate between high and low to cover both outcomes of GT and
+   * LT.
    */
   private static long unique(DrawContext draw) {
     int n = draw.count().getAndIncrement();
     return n % 2 == 0 ? 10_000_000L + n * 100L : 9_000_000L - n * 100L;
   }
 
-  /** The n-th id of a stream's entry; three of them share a millisecond. */
+  /** Returns the nth stream entry ID. Three consecutive IDs share a millisecond. */
   private static byte[] streamId(int n) {
     return Answer.latin(n / 3 + "-" + n % 3);
   }

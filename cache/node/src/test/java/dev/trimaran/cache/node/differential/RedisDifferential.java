@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Sends the same random commands to two servers and prints where they differ, shrunk. Both are
- * emptied with FLUSHALL again and again: point it at servers that hold nothing of value.
+ * Sends the same random commands to two servers and prints each difference with a minimized
+ * sequence. It repeatedly runs FLUSHALL on both servers, so use only servers with disposable data.
  */
 public final class RedisDifferential {
 

@@ -152,7 +152,7 @@ final class RedisFilesIT {
 
   @ParameterizedTest
   @EnumSource(Format.class)
-  void theStreamFeaturesOfRedis8AreReadAndArraysAreNamed(Format format) throws IOException {
+  void importsRedis8StreamsAndReportsArraysAsUnsupported(Format format) throws IOException {
     try (RedisProcess redis = start(Program.REDIS_8, format);
         RespConnection source = new RespConnection(redis.address())) {
       run(source, "XADD", "jobs", "IDMP", "producer", "job1", "*", "a", "b");

@@ -53,8 +53,7 @@ final class RedisProcess implements AutoCloseable {
   }
 
   /**
-   * Skips the tests that compare with Redis where it isn't installed, and prints so once. In CI
-   * they run, and fail.
+   * Skips the test if Redis is not installed, and prints one notice. In CI, the test fails instead.
    */
   static void assumeInstalled() {
     assumeInstalled(Program.REDIS_7);

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** A client of one server by hand: requests are gathered, written in one go, answers are read. */
+/** A minimal RESP client that buffers requests, writes them in one batch and reads the replies. */
 final class RespConnection implements AutoCloseable {
 
   private static final int TIMEOUT_MS = 8_000;
@@ -32,7 +32,7 @@ final class RespConnection implements AutoCloseable {
     input = socket.getInputStream();
   }
 
-  /** Adds a request to what the next {@link #flush} writes. */
+  /** Buffers a request until the next {@link #flush}. */
   void request(List<byte[]> words) {
     output.writeBytes(("*" + words.size() + "\r\n").getBytes(StandardCharsets.US_ASCII));
     for (byte[] word : words) {
@@ -54,7 +54,7 @@ final class RespConnection implements AutoCloseable {
     try {
       output.writeTo(socket.getOutputStream());
     } catch (IOException e) {
-      lost = true; // what can still be read is read; then the answers are CLOSED
+      lost = true; // Reads return any remaining replies, and then CLOSED.
     }
     output.reset();
   }
@@ -65,7 +65,10 @@ final class RespConnection implements AutoCloseable {
     return read();
   }
 
-  /** One reply, or {@link Answer#CLOSED} or {@link Answer#SILENT}, and then that forever. */
+  /**
+   * Reads one reply. Returns {@link Answer#CLOSED} or {@link Answer#SILENT} if the connection is
+   * closed or times out, after which the connection is unusable.
+   */
   Answer read() {
     if (lost && position == limit) {
       return Answer.CLOSED;
@@ -97,7 +100,7 @@ final class RespConnection implements AutoCloseable {
     } catch (SocketTimeoutException e) {
       return Answer.SILENT;
     } catch (IOException e) {
-      // a reset: as good as closed
+      // A connection reset counts as a close.
     }
     return Answer.scalar('+', all.toByteArray(), all.toByteArray());
   }
@@ -175,7 +178,7 @@ final class RespConnection implements AutoCloseable {
     try {
       socket.close();
     } catch (IOException e) {
-      // it was to be gone
+      // The connection is being discarded anyway.
     }
   }
 }

@@ -59,7 +59,7 @@ final class RespFuzzTest {
     return socket;
   }
 
-  /** Writes, ends the sending side, and reads until the node closes, which it must in time. */
+  /** Writes the bytes, half-closes the socket, and reads until the node closes it or times out. */
   private byte[] exchange(byte[] bytes) throws IOException {
     try (Socket socket = connect()) {
       try {
@@ -69,7 +69,7 @@ final class RespFuzzTest {
       } catch (SocketTimeoutException e) {
         throw new AssertionError("not closed after " + Words.quoted(bytes), e);
       } catch (IOException e) {
-        return new byte[0]; // closed by the node while more was sent
+        return new byte[0]; // The node closed the connection during the write.
       }
     }
   }

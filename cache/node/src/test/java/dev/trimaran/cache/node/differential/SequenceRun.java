@@ -5,7 +5,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 
-/** Plays one sequence to two emptied servers, in batches where that is possible. */
+/** Flushes two servers and runs one sequence on both, pipelining commands where possible. */
 final class SequenceRun {
 
   private static final int BATCH = 64;

@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Makes sequences of steps: the same for the same seed, families and tables. Families of values
- * meet in one sequence; the others have theirs for themselves, for an open transaction or a cursor
- * would decide what another family's steps are answered.
+ * Generates sequences of steps deterministically from a seed. Data type families are mixed in one
+ * sequence. Every other family gets its own sequences, because an open transaction or a cursor
+ * would affect the replies to other families' steps.
  */
 final class Sequences {
 
@@ -21,7 +21,9 @@ final class Sequences {
   private static final Set<String> MIXED =
       Set.of("string", "bits", "hyperloglog", "hash", "list", "set", "zset", "expiry");
 
-  /** Unknown on purpose, or not to be asked for in this way. */
+  /**
+   * Commands that are not probed, because they are deliberately unknown or affect the connection.
+   */
   private static final Set<String> NOT_COMMANDS =
       Set.of("NOSUCHCOMMAND", "MULTI", "QUIT", "RESET", "HELLO");
 
@@ -34,7 +36,7 @@ final class Sequences {
     }
   }
 
-  /** Asks the server for each command once, and leaves out those that it does not know. */
+  /** Probes each command once, and omits the commands that the server does not support. */
   Set<String> leaveOutWhatIsUnknownTo(InetSocketAddress server) throws IOException {
     Set<String> missing = new TreeSet<>();
     try (RespConnection connection = new RespConnection(server)) {
@@ -56,7 +58,7 @@ final class Sequences {
     return missing;
   }
 
-  /** A sequence of a few families, so that its commands meet each other's values. */
+  /** Generates a sequence from a few families, so that commands encounter keys of other types. */
   List<Step> sequence(long seed) {
     Random random = new Random(seed * 0x9E3779B97F4A7C15L);
     List<CommandGrammar> chosen = new ArrayList<>(tables);

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** All that a server holds after a sequence: every key of every database, with value and expiry. */
+/**
+ * A server's data after a sequence: every key of every database, with its value and expiry time.
+ */
 record ServerContents(List<Entry> entries) {
 
   private static final int DATABASES = 4;
@@ -63,7 +65,7 @@ record ServerContents(List<Entry> entries) {
     return new Command(Words.of(words), judgement, Command.Route.PLAIN);
   }
 
-  /** The first key in which the right one is not as the left one, and is not meant to be. */
+  /** Returns the first unexpected difference between the keys of the two servers. */
   Optional<Difference> compare(ServerContents right, int step, ExpectedDifferences explained) {
     List<String> ours = entries.stream().map(Entry::key).toList();
     List<String> theirs = right.entries.stream().map(Entry::key).toList();

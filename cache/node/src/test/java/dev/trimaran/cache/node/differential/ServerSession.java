@@ -29,8 +29,8 @@ final class ServerSession implements AutoCloseable {
 
   private RespConnection open() throws IOException {
     RespConnection connection = new RespConnection(address);
-    // Accepted and known to the server's loop: what is sent now is read before what is sent later
-    // over another connection.
+    // Wait until the server has registered the connection, so that it reads requests on different
+    // connections in the order in which they are sent.
     connection.call("PING");
     if (resp == 3) {
       Answer hello = connection.call("HELLO", "3");
@@ -54,7 +54,9 @@ final class ServerSession implements AutoCloseable {
     return connection;
   }
 
-  /** Forgets what a step had for itself, and waits until the server has forgotten it too. */
+  /**
+   * Discards the step's variables and extra connections, and waits for the server to close them.
+   */
   void endStep() {
     stored.clear();
     connections.forEach((number, connection) -> {

@@ -2,7 +2,9 @@ package dev.trimaran.cache.node.differential;
 
 import java.util.List;
 
-/** Commands that stay together: what chance chose is asked for and removed in the same step. */
+/**
+ * Commands that must stay together, such as a random removal and the check and cleanup after it.
+ */
 record Step(List<Command> commands) {
 
   /** Whether its commands must be sent one by one. */

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Removes from a reply of {@code XINFO} what follows Redis 8 and so cannot be compared with Redis
- * 7.0: the lag, the time of the last activity, and consumers that have only tried to read. {@code
- * ConsumerLagTest} compares these with replies that were recorded from Redis 8.
+ * Removes the parts of an {@code XINFO} reply that follow Redis 8 and so cannot be compared with
+ * Redis 7.0: the lag, the time of the last activity, and consumers that have only tried to read.
+ * {@code ConsumerLagTest} compares these with replies that were recorded from Redis 8.
  */
 final class StreamReplies {
 

@@ -10,12 +10,12 @@ import java.util.stream.Collectors;
  * The pattern of a command, written as Redis's manual writes it:
  *
  * <pre>
- *   SET            a word as it is: no lower-case letter in it, or in single quotes
+ *   SET            a literal: without lower-case letters, or in single quotes
  *   value          a word drawn from the pool of that name
- *   str:k          the same, and the same again wherever :k stands in this step
- *   [ a b ]        sometimes
+ *   str:k          a word from the pool, reused for every :k in this step
+ *   [ a b ]        optional
  *   ( a | b c )    one of these
- *   { a | b c }    none to three of these, in any order, repeated or not
+ *   { a | b c }    up to three of these, in any order, repeated or not
  *   ( a b )+       one to four times
  * </pre>
  */

@@ -13,10 +13,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a client sends and what Redis answers, as a file. A line that begins with {@code >} is a
- * request in words ({@code >>}: an inline one), those with {@code <} the lines of Redis's raw
- * reply, those with {@code !} the cache's where it is meant to be another, {@code ---} begins a new
- * connection; other lines are for readers. In replies {@code <any>} stands for what varies.
+ * A file of recorded requests and replies. A line's prefix gives its meaning: {@code >} is a
+ * request, {@code >>} an inline request, {@code <} a line of Redis's raw reply, and {@code !} a
+ * line of the cache's reply where it intentionally differs. {@code ---} opens a new connection, and
+ * all other lines are comments. In replies, {@code <any>} matches variable text.
  */
 final class Transcript {
 
@@ -28,7 +28,7 @@ final class Transcript {
   private final Path file;
   private final List<Part> parts;
 
-  /** A line that is no reply, and the lines of the reply to it. */
+  /** A request, separator or comment line, with the reply lines that follow it. */
   private record Part(String line, List<String> redis, List<String> cache) {
 
     Part(String line) {
@@ -77,7 +77,7 @@ final class Transcript {
     return (int) parts.stream().filter(Part::request).count();
   }
 
-  /** Sends it all, and reports each reply that is not as expected. */
+  /** Sends all requests, and reports each unexpected reply. */
   List<String> replay(InetSocketAddress server, boolean ofCache) throws IOException {
     List<String> differences = new ArrayList<>();
     List<Answer> answers = answers(server);
@@ -96,7 +96,7 @@ final class Transcript {
     return differences;
   }
 
-  /** Replaces the replies that are another one than expected by what the server answers. */
+  /** Replaces each recorded reply that no longer matches with the server's actual reply. */
   void record(InetSocketAddress redis) throws IOException {
     List<Answer> answers = answers(redis);
     List<String> text = new ArrayList<>();

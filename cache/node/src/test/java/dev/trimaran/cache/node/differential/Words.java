@@ -10,7 +10,7 @@ final class Words {
 
   private Words() {}
 
-  /** As one word of a redis-cli line: in quotes where it must be. */
+  /** Formats bytes as one redis-cli argument, quoted if necessary. */
   static String word(byte[] bytes) {
     String text = new String(bytes, StandardCharsets.ISO_8859_1);
     if (text.length() > 600 && text.chars().distinct().count() == 1) {

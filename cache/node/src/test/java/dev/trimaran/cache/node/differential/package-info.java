@@ -1,7 +1,7 @@
 /**
  * The differential test: the same random commands go to Debian's redis-server and to our node over
- * sockets, and the raw replies are compared. It knows nothing of our code; any two servers that
- * speak RESP can be compared.
+ * sockets, and the raw replies are compared. The comparison is independent of the cache's code; any
+ * two servers that speak RESP can be compared.
  *
  * <pre>
  * differential/*.txt -> CommandGrammar -> Sequences --Step--> SequenceRun --Command--> both servers
@@ -10,8 +10,8 @@
  *                                           Shrinker:       the shortest steps that still differ
  * </pre>
  *
- * <p>differential/README.md in the test resources explains how to run it and write the tables;
- * src/test/resources/differential/README.md lists what may differ.
+ * <p>differential/README.md in the test resources explains how to run it and write the tables, and
+ * lists the intentional differences.
  */
 @NullMarked
 package dev.trimaran.cache.node.differential;

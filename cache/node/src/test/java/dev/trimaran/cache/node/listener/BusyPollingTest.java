@@ -17,7 +17,7 @@ class BusyPollingTest {
     return lingering.calculateStrategy(() -> ready, hasTasks);
   }
 
-  /** Lingers until it gives up. */
+  /** Polls without finding work until the polling period expires. */
   private void inVain() throws Exception {
     assertThat(next(false)).isZero();
     now += POLL_NANOS - 1;

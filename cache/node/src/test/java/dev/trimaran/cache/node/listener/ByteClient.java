@@ -31,12 +31,12 @@ final class ByteClient implements AutoCloseable {
     return this;
   }
 
-  /** So many characters, or fewer where the server closes first. */
+  /** Reads {@code length} characters, or fewer if the server closes the connection first. */
   String hear(int length) throws IOException {
     return new String(in.readNBytes(length), ISO_8859_1);
   }
 
-  /** Everything until the server closes. */
+  /** Reads until the server closes the connection. */
   String hearAll() throws IOException {
     return new String(in.readAllBytes(), ISO_8859_1);
   }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Sockets, bursts, waiting and limits, with requests that need no store. */
+/** Tests the listener's transports, pipelining, blocking and limits, without a store. */
 final class CacheListenerTest {
 
   private static final String PONG = "+PONG\r\n";
@@ -100,7 +100,7 @@ final class CacheListenerTest {
   }
 
   @Test
-  void aPipelineIsAnsweredInOneBurst() throws IOException {
+  void aPipelineIsAnsweredInOneBatch() throws IOException {
     try (ByteClient wire = connect()) {
       assertThat(wire.say("PING\r\n".repeat(1000)).hear(7000)).isEqualTo(PONG.repeat(1000));
       assertThat(commands.bursts).isLessThan(20);
@@ -193,7 +193,8 @@ final class CacheListenerTest {
       wire.say("x".repeat(60_000));
       assertThat(wire.hearAll()).isEmpty();
     } catch (IOException closedByServer) {
-      // The latter where the server had read all before it closed, and more was on its way.
+      // "Broken pipe" occurs if the server had no unread input when it closed the connection, and
+      // the client then sent more.
       assertThat(closedByServer).hasMessageMatching(".*(reset|Broken pipe).*");
     }
   }
@@ -244,7 +245,7 @@ final class CacheListenerTest {
   }
 
   @Test
-  void aBugStopsTheNode() throws Exception {
+  void anUnexpectedExceptionIsReportedAsFatalAndClosesTheConnection() throws Exception {
     try (ByteClient wire = connect()) {
       wire.say("BUG\r\n");
       assertThat(failure.get(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS)).hasMessage("a bug");

@@ -5,7 +5,7 @@ import dev.trimaran.cache.core.model.Word;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Answers PING, ECHO and a few words that make a connection wait. */
+/** Handles PING, ECHO and a few test commands that block a connection. */
 final class EchoHandler implements RequestHandler {
 
   private static final Word PING = Word.of("PING");

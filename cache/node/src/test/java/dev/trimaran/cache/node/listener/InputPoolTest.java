@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import dev.trimaran.cache.core.protocol.resp.Input;
 import org.junit.jupiter.api.Test;
 
-/** Which inputs are kept. */
+/** Tests which input buffers the pool retains for reuse. */
 final class InputPoolTest {
 
   private final InputPool inputs = new InputPool(HeapShare.whole());

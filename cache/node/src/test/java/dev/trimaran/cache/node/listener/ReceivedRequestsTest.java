@@ -33,7 +33,7 @@ final class ReceivedRequestsTest {
   }
 
   @Test
-  void keepsAShortRequestThatALongPipelineFollows() {
+  void keepsAShortRequestFollowedByALongPipeline() {
     assertThat(isDiscarded("*1\r\n$5\r\nMUL", "TI\r\n" + "INCR k\r\n".repeat(500))).isFalse();
   }
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Lua loads even if the temporary directory cannot hold a program. */
+/** Lua loads even if files in the temporary directory cannot be executed. */
 final class NativeLibraryTest {
 
   @TempDir Path directory;
@@ -26,7 +26,7 @@ final class NativeLibraryTest {
 
   @Test
   @EnabledOnOs(value = OS.LINUX, disabledReason = "only Linux has memfd_create")
-  void aFileInMemoryIsTheFallback() {
+  void loadingFallsBackToAnInMemoryFile() {
     Foreign.Library lua = NativeLibrary.load(List.of(rejecting(), NativeLibrary::fromMemory));
 
     assertThat(lua.find("lua_newstate")).isPresent();

@@ -29,7 +29,7 @@ final class AppendLogSimulationTest {
 
   private static final DiskSettings FAILING = DiskSettings.HEALTHY.withFailures(0, 0.05);
 
-  /** One life of a log: what it read, and what it appends. */
+  /** One incarnation of a log, with the entries that it recovered at startup. */
   private static final class Life {
     final List<String> read = new ArrayList<>();
     final AppendLog log;

@@ -60,7 +60,7 @@ final class PersistenceSimulationTest {
       machine.persist(persistence);
     }
 
-    /** Runs what waits for the loop, up to so many tasks. */
+    /** Runs up to {@code max} pending event loop tasks. */
     void tasks(int max) {
       for (int i = 0; i < max && !tasks.isEmpty(); i++) {
         tasks.remove().run();
@@ -73,7 +73,7 @@ final class PersistenceSimulationTest {
     }
   }
 
-  /** Whether the log is turned on and off all the time. */
+  /** Whether the test repeatedly enables and disables the log. */
   private boolean switching;
 
   private final List<List<Sent>> bursts = new ArrayList<>();
@@ -112,7 +112,7 @@ final class PersistenceSimulationTest {
     sent.forEach(each -> life.machine.run(each.timeMs(), each.database(), each.request()));
   }
 
-  /** The state after so many bursts, where nothing ever failed. */
+  /** Returns the state after {@code count} batches without any failure. */
   private Map<String, String> expected(long count) {
     TableMachine machine = new TableMachine();
     for (int i = 0; i < count; i++) {
@@ -150,7 +150,7 @@ final class PersistenceSimulationTest {
     }
   }
 
-  /** Lives for a while; answers the last burst that was acknowledged. */
+  /** Runs random steps, and returns the number of the last acknowledged batch. */
   private long live(Life life, Simulation simulation, Randomness random, long before) {
     ArrayDeque<long[]> waiting = new ArrayDeque<>();
     long certain = before;

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The requests by which a snapshot says what a string is. */
+/** Tests the commands that represent a string in a snapshot. */
 final class StoreSourceTest {
 
   private static final StoreListener NOBODY =
@@ -28,7 +28,7 @@ final class StoreSourceTest {
         public void evicted(Keyspace keys, byte[] key, int offset, int length) {}
       };
 
-  /** The requests as words. */
+  /** Collects each request as a list of arguments. */
   private static final class Words implements EntryRequests.Sink {
     final List<List<String>> requests = new ArrayList<>();
 

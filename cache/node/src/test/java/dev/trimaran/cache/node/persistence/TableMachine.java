@@ -38,7 +38,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Commands on a store, journalled, with nothing around them. */
+/** Executes and journals commands directly on a store, without a server. */
 final class TableMachine implements SnapshotSource, Effects, StoreListener {
 
   private final CommandTable table = new CommandTable();
@@ -134,10 +134,10 @@ final class TableMachine implements SnapshotSource, Effects, StoreListener {
     }
   }
 
-  /** Everything there is, as text. */
+  /** Returns the entire contents of the store as text. */
   Map<String, String> state() {
     Map<String, String> all = entries();
-    // A hash is rid of fields that have expired when it is met.
+    // Expired hash fields are removed lazily, so access each hash first.
     for (String name : List.copyOf(all.keySet())) {
       if (name.startsWith("h", 2)) {
         run(store.now(), name.charAt(0) - '0', Arguments.of("HLEN", name.substring(2)));

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 final class WriteBuffersTest {
 
   @Test
-  void aLogThatFillsTheAccountRejectsGrowthFirstAndDeletionsLast() {
+  void fullLogBuffersRejectGrowingWritesBeforeDeletions() {
     var account = new MemoryAccount(MemoryPlan.of(256L << 20, Set.of(Purpose.CACHE_DATA)));
     var buffers = new WriteBuffers(account);
     MemoryPool pool = account.pool(Purpose.CACHE_REPLICATION);

@@ -9,7 +9,7 @@ final class MicrosecondsTest {
 
   private static final long EPOCH_NANOS = 1_700_000_000_000_000_000L;
 
-  /** Nanoseconds since some moment; milliseconds of a wall clock that can be set. */
+  /** A manual monotonic clock in nanoseconds, and an adjustable wall clock in milliseconds. */
   private static final class TwoClocks implements Clock {
     private long nanos = 123_456_789;
     private long setNanos;
