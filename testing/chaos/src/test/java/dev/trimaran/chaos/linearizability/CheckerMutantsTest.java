@@ -14,12 +14,12 @@ import org.junit.jupiter.api.Test;
 class CheckerMutantsTest {
 
   @Test
-  void aCheckerThatAlwaysSaysYesIsCaught() {
+  void aCheckerThatAcceptsEveryHistoryIsCaught() {
     assertThat(KnownHistories.misjudged(history -> new Verdict.Legal(0))).isNotEmpty();
   }
 
   @Test
-  void aCheckerThatAlwaysSaysNoIsCaught() {
+  void aCheckerThatRejectsEveryHistoryIsCaught() {
     assertThat(
             KnownHistories.misjudged(
                 history -> new Verdict.Illegal("k", List.of(), List.of(), "no")))
@@ -39,18 +39,18 @@ class CheckerMutantsTest {
   }
 
   @Test
-  void aCheckerThatTakesIndeterminateForDoneIsCaught() {
+  void aCheckerThatTreatsIndeterminateAsSuccessfulIsCaught() {
     assertThat(KnownHistories.misjudged(history -> KnownHistories.judge(done(history))))
         .contains("an indeterminate write may never happen");
   }
 
   @Test
-  void aCheckerThatTakesFailedForIndeterminateIsCaught() {
+  void aCheckerThatTreatsFailedAsIndeterminateIsCaught() {
     assertThat(KnownHistories.misjudged(history -> KnownHistories.judge(doubting(history))))
         .containsExactly("a failed write happened");
   }
 
-  /** Every operation runs from the beginning to the end. */
+  /** Removes the real-time order by making every operation span the whole history. */
   private static History timeless(History history) {
     long end = history.operations().size() * 2L;
     return map(

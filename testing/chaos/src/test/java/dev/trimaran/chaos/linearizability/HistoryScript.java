@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Histories as one line each: {@code "a:put 1 | b:get | a:ok | b:found 1"}. A name before the colon
- * is a client; the key is {@code k}.
+ * Parses a history from one line, such as {@code "a:put 1 | b:get | a:ok | b:found 1"}. A name
+ * before the colon is a client; the key is {@code k}.
  */
 final class HistoryScript {
 

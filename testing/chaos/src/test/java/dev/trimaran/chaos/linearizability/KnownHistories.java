@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 
-/** Histories whose verdict is known, against which every checker is measured. */
+/** Histories whose verdict is known, against which every checker is tested. */
 final class KnownHistories {
 
   record Known(String name, boolean legal, String script) {}

@@ -28,10 +28,10 @@ class CompetingConsumerTest {
 
   private static final int CALLS = 11;
 
-  /** When each began. */
+  /** The start time of each call. */
   private final BlockingQueue<Long> calls = new LinkedBlockingQueue<>();
 
-  /** Says that the node it is on leads. */
+  /** A gossip service that reports its own node as the leader. */
   private static final class Gossip extends GossipGrpc.GossipImplBase {
 
     private int port;
@@ -50,7 +50,7 @@ class CompetingConsumerTest {
     }
   }
 
-  /** Knows no group. */
+  /** A subscription service on which no consumer group exists. */
   private final class NoGroups extends PersistentSubscriptionsGrpc.PersistentSubscriptionsImplBase {
 
     @Override
@@ -71,7 +71,7 @@ class CompetingConsumerTest {
   }
 
   @Test
-  void pausesBeforeItAsksAgainForAGroupThatIsGone() throws Exception {
+  void backsOffBeforeResubscribingToAMissingGroup() throws Exception {
     var gossip = new Gossip();
     var loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     Server server =

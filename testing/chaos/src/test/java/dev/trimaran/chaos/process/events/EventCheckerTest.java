@@ -14,7 +14,7 @@ class EventCheckerTest {
   private final Ledger ledger = new Ledger();
   private final Map<String, EventLocation> places = new LinkedHashMap<>();
 
-  /** Three events, which were acknowledged as one append of two and one of one. */
+  /** Records two acknowledged appends: the first with two events, and the second with one. */
   private void write() {
     ledger.recordAttempt(List.of("a", "b"));
     ledger.acknowledged(List.of("a", "b"), new EventLocation("load-1", 1, 2));

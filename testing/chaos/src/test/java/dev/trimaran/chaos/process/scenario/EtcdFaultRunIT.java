@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The canary: a cluster that loses everything turns a run red, one that keeps it does not. */
+/** Checks the harness itself: a run must fail if the cluster loses its data, and pass otherwise. */
 @Tag("slow")
 class EtcdFaultRunIT {
 

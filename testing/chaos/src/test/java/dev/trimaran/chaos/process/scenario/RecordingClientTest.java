@@ -92,7 +92,7 @@ class RecordingClientTest {
   void aWriteThatReachedNoServerIsRecordedAsFailed() {
     int nobody = FreePorts.pick();
     // A client that retries could reach its timeout while connecting, which leaves the outcome
-    // open.
+    // unknown.
     KvClientConfig config = config(nobody, Duration.ofSeconds(60)).withoutWaiting();
     assertThat(outcome(PUT, config).outcome()).isEqualTo(Outcome.FAIL);
   }

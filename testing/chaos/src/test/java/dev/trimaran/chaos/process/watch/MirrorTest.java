@@ -64,7 +64,7 @@ class MirrorTest {
   }
 
   @Test
-  void findsAWatchThatEndsAlthoughItsRevisionIsKept() {
+  void findsAWatchCanceledAlthoughItsRevisionIsNotCompacted() {
     mirror.received(WatchResponse.newBuilder().setCompactRevision(11).build());
     assertOnlyViolation("ended for a compaction at 11");
   }
