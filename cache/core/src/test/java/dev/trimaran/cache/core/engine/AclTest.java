@@ -284,7 +284,7 @@ final class AclTest {
   }
 
   @Test
-  void aBlockedRequestLosesItsPermissionsWithItsUser() {
+  void revokedPermissionsAlsoApplyToABlockedRequest() {
     admin.run("ACL SETUSER bob +blpop");
     EngineHarness.User bob = harness.user();
     bob.run("AUTH bob pw");

@@ -85,7 +85,7 @@ final class ClientBudgetTest {
         "HELLO 3 SETNAME %s",
         "CLIENT TRACKING ON BCAST PREFIX %s"
       })
-  void retainedStateIsLimitedInTotalAndReleased(String template) {
+  void clientStateCountsTowardTheBudgetUntilTheClientDisconnects(String template) {
     String request = template.formatted("n".repeat(15_000));
     List<EngineHarness.User> clients = Stream.generate(this::open).limit(5).toList();
     List<String> replies = clients.stream().map(each -> each.run(request)).toList();
@@ -117,7 +117,7 @@ final class ClientBudgetTest {
   }
 
   @Test
-  void aMonitorGetsTheStartOfARequestThatDoesNotFit() {
+  void monitorTruncatesARequestThatExceedsTheBudget() {
     client.run("MONITOR");
     open().run("SET k " + "v".repeat(50_000));
     assertThat(client.heard()).hasSizeLessThan(2000).endsWith("v\" \"... (truncated)\"");

@@ -164,7 +164,7 @@ final class CommandMemoryTest {
   }
 
   @Test
-  void anInsertionNeedsRoomToMoveALargeNeighbor() {
+  void zaddNextToALargeMemberFailsWithoutFreeMemory() {
     hasRoom = true;
     user.run("ZADD large 1 " + PADDING.repeat(ELEMENTS));
     hasRoom = false;
@@ -172,7 +172,7 @@ final class CommandMemoryTest {
   }
 
   @Test
-  void aCommandInATransactionFailsAloneAndIsNotJournaled() {
+  void execSkipsOnlyTheOutOfMemoryCommandAndDoesNotJournalIt() {
     hasRoom = true;
     List.of("MULTI", "SET a 1", "COPY list b", "SET c 1").forEach(user::run);
     hasRoom = false;
@@ -181,7 +181,7 @@ final class CommandMemoryTest {
   }
 
   @Test
-  void writesThatIgnoreMaxmemoryStopSoonAfterTheHeapShare() {
+  void writesExemptFromMaxmemoryAreStillLimitedByTheHeapBudget() {
     hasRoom = true;
     node.engine.databases().heapBudget(16 << 20, 0);
     user.run("MULTI");
@@ -196,7 +196,7 @@ final class CommandMemoryTest {
 
   @ParameterizedTest
   @CsvSource({"GETLEASE # 1000, DEL #", "ACL SETUSER #, ACL DELUSER #"})
-  void tablesAreLimitedInBytesAndDoNotDisableEachOther(String add, String remove) {
+  void eachInternalTableHasItsOwnMemoryLimit(String add, String remove) {
     long initialBytes = node.limits.tableBytes();
     int count = 0;
     while (count < 1000 && !user.run(add.replace("#", count + PADDING)).startsWith("-OOM")) {
@@ -226,7 +226,7 @@ final class CommandMemoryTest {
   }
 
   @Test
-  void parameterValuesAreLimited() {
+  void configSetRejectsOversizedValues() {
     assertThat(user.run("CONFIG SET requirepass " + PADDING.repeat(14)))
         .endsWith("at most 65536 bytes");
     assertThat(user.run("CONFIG SET latency-tracking-info-percentiles " + "0".repeat(513)))
@@ -234,7 +234,7 @@ final class CommandMemoryTest {
   }
 
   @Test
-  void anArrayCountsThePartOfARegionThatItMakesUnusable() {
+  void theSizeOfALargeArrayIncludesHeapRegionPadding() {
     assertThat(Bytes.padded(100_000, 1 << 20)).isEqualTo(100_000);
     assertThat(Bytes.padded(350_000, 1 << 20)).isEqualTo((1 << 19) - Bytes.ARRAY_HEADER);
     assertThat(Bytes.padded(530_000, 1 << 20)).isEqualTo((1 << 20) - Bytes.ARRAY_HEADER);

@@ -43,7 +43,7 @@ final class ConditionalWritesTest {
         "DIGEST k | $16 9555e8555c62dcfd | $5 hello",
         "DIGEST absent | $-1 | $5 hello"
       })
-  void aWriteHappensOnlyWhereItsConditionHolds(String request, String reply, String left) {
+  void aWriteIsAppliedOnlyIfItsConditionHolds(String request, String reply, String left) {
     user.run("SET k hello");
     user.run("RPUSH list a");
     harness.journalled.clear();

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Replies as redis-server 7.0.15 gives them. */
+/** Compares the connection commands with the replies of redis-server 7.0.15. */
 final class ConnectionTest {
 
   private final EngineHarness harness = new EngineHarness();

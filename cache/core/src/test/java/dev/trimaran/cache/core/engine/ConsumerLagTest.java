@@ -41,7 +41,7 @@ final class ConsumerLagTest {
   }
 
   @Test
-  void aWrongCountIsRepairedWhenTheGroupReadsTheLastEntry() {
+  void entriesReadIsCorrectedWhenTheGroupReadsTheLastEntry() {
     List.of(1, 2, 3).forEach(id -> user.run("XADD s " + id + " f v"));
     user.run("XGROUP CREATE s g 2 ENTRIESREAD 0");
     assertThat(group()).isEqualTo(":0 :0 :3");

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A scan does not miss keys when the iteration order changes on another node or by a restart. */
+/** A scan does not miss keys when a restart or a switch of nodes changes the iteration order. */
 final class CursorTest {
   private static final int SIZE = 1000;
 

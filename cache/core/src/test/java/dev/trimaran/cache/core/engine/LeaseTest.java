@@ -175,7 +175,7 @@ class LeaseTest {
     token(one.run("GETLEASE c 1000"));
   }
 
-  /** Loaders that race with removals and with each other: no hit is older than the last removal. */
+  /** Loaders race with invalidations and with each other. */
   @Test
   @Tag("seeded")
   void aHitIsNeverOlderThanTheLastInvalidation() {

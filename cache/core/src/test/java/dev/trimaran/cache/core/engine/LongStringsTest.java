@@ -58,7 +58,7 @@ final class LongStringsTest {
         "DEL k",
         "FLUSHALL"
       })
-  void anUnsentReplyKeepsItsValueAndItsMemory(String changes) {
+  void anUnsentReplyIsUnchangedByWritesAndCountsTowardTheBudget(String changes) {
     String expected = writer.run("GET k") + " " + writer.run("GETRANGE k 7 -9");
     send("GET k");
     send("GETRANGE k 7 -9");
@@ -81,7 +81,7 @@ final class LongStringsTest {
   }
 
   @Test
-  void equalVersionsShareMemoryBeyondTheLimitForLoans() {
+  void unsentRepliesWithEqualValuesDoNotExhaustTheBudget() {
     for (int i = 0; i < 30; i++) {
       send("GET k");
       writer.run("SET k " + VALUE);
@@ -90,7 +90,7 @@ final class LongStringsTest {
   }
 
   @Test
-  void aLoanThatDoesNotFitIsRejected() {
+  void rejectsAReadWhoseReplyExceedsTheBudget() {
     budget.add(190_000);
     assertThat(reader.run("GET k")).startsWith("-OOM the reply does not fit");
   }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The store returns to its limit without waiting for a write, and evicts no more than it must. */
+/** The store evicts down to its limit without waiting for a write, and no further. */
 final class MemoryLimitTest {
 
   private static final int KEYS = 2000;
@@ -23,7 +23,7 @@ final class MemoryLimitTest {
     }
   }
 
-  /** Ticks for as long as the engine asks for it; it must stop asking. */
+  /** Ticks until the engine has no more work, and fails if that never happens. */
   private void settle() {
     for (int i = 0; cache.engine.nextTick() == cache.nowMs; i++) {
       assertThat(i).isLessThan(1000);
@@ -82,7 +82,7 @@ final class MemoryLimitTest {
   }
 
   @Test
-  void aLargeValueThatFitsStays() {
+  void aLargeValueWithinTheLimitIsNotEvicted() {
     user.run("CONFIG SET maxmemory-policy allkeys-s3fifo maxmemory 8mb");
     user.run("SETRANGE big 7000000 x");
     settle();

@@ -64,7 +64,7 @@ final class RedisDetailsTest {
   }
 
   @Test
-  void helpIsASubcommandThatRulesCanName() {
+  void aclRulesAcceptHelpAsASubcommand() {
     assertThat(user.run("COMMAND LIST")).contains(" client|help ");
     assertThat(user.run("ACL SETUSER u on nopass +client|help +config")).isEqualTo("+OK");
     user.run("AUTH u any");
@@ -75,7 +75,7 @@ final class RedisDetailsTest {
   }
 
   @Test
-  void anErrorRepeatsUtf8AndCountsItsBytes() {
+  void errorsEchoUtf8ArgumentsAndTruncateThemByByteLength() {
     assertThat(user.run("CONFIG été")).isEqualTo("-ERR unknown subcommand 'été'. Try CONFIG HELP.");
     assertThat(user.run("été " + "é".repeat(100) + " more"))
         .isEqualTo(

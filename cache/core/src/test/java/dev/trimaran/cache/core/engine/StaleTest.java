@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Stale values, which clients still get while one of them loads the value again. */
+/** Clients receive a stale value while one client refreshes it. */
 class StaleTest {
 
   private final EngineHarness cache = new EngineHarness();

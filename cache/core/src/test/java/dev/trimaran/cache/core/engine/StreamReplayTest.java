@@ -24,7 +24,7 @@ class StreamReplayTest {
   private static final int STEPS = 1000;
   private static final List<String> KEYS = List.of("a", "b");
 
-  /** K is a key, G a group, C a consumer, I a recent id, N a small number. */
+  /** K is a key, G a group, C a consumer, I a recent ID, N a small number. */
   private static final String[] COMMANDS =
       """
       XADD K * f N

@@ -100,7 +100,7 @@ class TransactionsTest {
   }
 
   @Test
-  void expiryIsJournalledAsARemoval() {
+  void expiryIsJournaledAsARemoval() {
     one.run("PSETEX a 100 1");
     cache.pass(101);
     assertThat(cache.journalled).containsExactly("SET a 1 PXAT 1000100", "DEL a");

@@ -1,4 +1,4 @@
-/** What tests of commands run on. */
+/** Fixtures for command tests. */
 @NullMarked
 package dev.trimaran.cache.core.harness;
 

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class OverwriteTest {
 
-  /** With its slack, an inline record may have room for more than its length field can express. */
+  /** Spare capacity can make an inline record larger than the maximum of its length field. */
   @Test
   void aStringThatOutgrowsAnInlineRecordKeepsItsLength() {
     Stores stores = new Stores(StoreConfig.defaults());

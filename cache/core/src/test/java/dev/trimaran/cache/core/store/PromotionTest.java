@@ -31,7 +31,7 @@ class PromotionTest {
   }
 
   @Test
-  void theWasteOfASmallLogIsReclaimedBeforeAnythingIsEvicted() {
+  void aSmallFragmentedLogIsCompactedBeforeEviction() {
     Stores node = replica(1);
     long replicated = fill(node, 0, 0.06);
     node.store.vnodes().setOwned(0, true);

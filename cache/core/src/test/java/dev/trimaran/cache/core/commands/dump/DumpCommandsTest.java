@@ -177,7 +177,7 @@ class DumpCommandsTest {
 
   @ParameterizedTest
   @CsvSource({"15, 29", "81, 23"})
-  void aNewerVersionIsReadUnlessItsTypeIsNew(int version, int newType) {
+  void restoresANewerRdbVersionUnlessTheValueTypeIsUnknown(int version, int newType) {
     byte[] known = new RdbOutput().type(RdbType.STRING).length(0).finish(version);
     assertThat(Payloads.unsupported(known)).isNull();
     assertThat(restore("known", "0", known)).isEqualTo("+OK");

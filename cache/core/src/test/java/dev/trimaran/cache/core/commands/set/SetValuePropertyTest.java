@@ -60,7 +60,7 @@ class SetValuePropertyTest {
   }
 
   @Test
-  void keepsIntegersAsIntegersUpToALimit() {
+  void usesTheIntsetEncodingForUpTo512Integers() {
     SetValue set = new SetValue(1);
     for (int i = 0; i < 512; i++) {
       set.add(member.ofInteger(1000 - i), new ValueLimits());

@@ -72,13 +72,13 @@ class StreamPayloadTest {
 
   @ParameterizedTest
   @ValueSource(strings = {OF_7_0, OF_7_2})
-  void writesTheBytesOfRedis70(String hex) {
+  void dumpsTheSamePayloadAsRedis70(String hex) {
     assertThat(restore(payload(hex))).isEqualTo("+OK");
     assertThat(dump()).isEqualTo(payload(OF_7_0));
   }
 
   @Test
-  void estimatesTheCountsThatRedis62Lacks() {
+  void estimatesTheCountersMissingFromARedis62Payload() {
     assertThat(restore(payload(OF_6_2))).isEqualTo("+OK");
     assertThat(dump())
         .isEqualTo(payload("13" + ENTRIES + "0101000002" + GROUP + "02" + PENDING + OWN));

@@ -22,7 +22,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Random steps on a stream and on sorted maps give the same entries and pending entries. */
+/**
+ * Compares the entries and pending entries of a stream with sorted maps under random operations.
+ */
 class StreamValuePropertyTest {
 
   private static final int STEPS = 5000;
@@ -95,7 +97,7 @@ class StreamValuePropertyTest {
     entries.put(id, fields);
   }
 
-  /** Integers of every width, and strings near the borders between the forms of a listpack. */
+  /** Returns integers of every width, and strings near the size limits of listpack encodings. */
   private String text() {
     return switch (random.nextInt(40)) {
       case 0 ->

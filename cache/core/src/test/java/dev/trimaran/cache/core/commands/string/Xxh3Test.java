@@ -6,7 +6,7 @@ import java.util.HexFormat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The hashes are those that DIGEST of Redis 8.8 returns, at the ends of each range of lengths. */
+/** Compares hashes with Redis 8.8's DIGEST, at the boundaries of XXH3's input length ranges. */
 final class Xxh3Test {
 
   @ParameterizedTest

@@ -38,7 +38,7 @@ class HotKeysTest {
   }
 
   @Test
-  void aSampleFindsTheTopOfAZipfLoad() {
+  void samplingFindsTheHottestKeysOfAZipfWorkload() {
     Zipf zipf = new Zipf(100_000, 0.99, 17);
     for (int i = 0; i < 1_000_000; i++) {
       nowMs = 1_000_000 + i / 20; // 20,000 requests per second, for 50 s
@@ -74,7 +74,7 @@ class HotKeysTest {
   }
 
   @Test
-  void allKeysOfARequestCount() {
+  void countsEveryKeyOfAMultiKeyRequest() {
     hot.sample(1);
     for (int i = 0; i < 100; i++) {
       request(mset, "MSET", "a", "v", "b", "v");

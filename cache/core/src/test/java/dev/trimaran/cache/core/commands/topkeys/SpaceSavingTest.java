@@ -86,7 +86,7 @@ class SpaceSavingTest {
 
   @Test
   @Tag("slow")
-  void theTopOfAZipfLoadIsFound() {
+  void findsTheHottestKeysOfAZipfWorkload() {
     Zipf zipf = new Zipf(100_000, 0.99, 3);
     SpaceSaving sketch = new SpaceSaving(HotKeys.CAPACITY);
     for (int i = 0; i < 1_000_000; i++) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The sums are those of Redis 7.0.15 on x86-64. */
+/** The expected sums were recorded from Redis 7.0.15 on x86-64. */
 class LongDoubleTest {
 
   @ParameterizedTest
