@@ -39,7 +39,7 @@ class CodecTest {
   }
 
   @Test
-  void everyTruncationIsRefused() {
+  void rejectsEveryTruncatedInput() {
     ByteBuffer whole = new Encoder(0).i64(1).varint(300).string("text").i32(7).toBuffer();
     for (int length = 0; length < whole.remaining(); length++) {
       Decoder decoder = new Decoder(whole.slice(0, length));

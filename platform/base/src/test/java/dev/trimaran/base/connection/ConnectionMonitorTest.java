@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A tick stands for 250 ms. */
+/** One tick represents 250 ms. */
 class ConnectionMonitorTest {
   private final List<Link> spares = new ArrayList<>();
   private final List<Link> replaced = new ArrayList<>();
@@ -101,7 +101,7 @@ class ConnectionMonitorTest {
   }
 
   @Test
-  void leavesTimeForALargeRequest() {
+  void waitsLongerBeforeReplacingAConnectionWithALargeRequest() {
     first.isSilent = true;
     call().setRequestBytes(1_000_000);
     tick(40);
@@ -111,7 +111,7 @@ class ConnectionMonitorTest {
   }
 
   @Test
-  void pingsRarelyForAWatchAndStopsWithoutUses() {
+  void pingsInfrequentlyDuringAWatchAndStopsWhenIdle() {
     var watch = monitor.use(true, replaced::add);
     tick(40);
     assertThat(first.pings).isEqualTo(8);

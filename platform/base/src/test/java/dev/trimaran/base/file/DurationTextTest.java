@@ -32,14 +32,14 @@ class DurationTextTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"", "s", "5x", "5s5", "NaN", "Infinity", "1,5s", "1e99", "9999999999999999999d"})
-  void rejectsOtherText(String text) {
+  void rejectsInvalidDurations(String text) {
     assertThatThrownBy(() -> DurationText.parse(text, ChronoUnit.SECONDS))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("'" + text + "'");
   }
 
   @Test
-  void aCountIsNeverRounded() {
+  void rejectsADurationThatIsNotAWholeNumberOfUnits() {
     assertThat(DurationText.count("2s", ChronoUnit.MILLIS)).isEqualTo(2_000);
     assertThatThrownBy(() -> DurationText.count("1500ms", ChronoUnit.SECONDS))
         .hasMessageContaining("not a whole number of seconds");

@@ -41,7 +41,7 @@ class MemoryAccountTest {
   }
 
   @Test
-  void theReleasedSharesForDataDoNotShrink() {
+  void dataMemoryLimitsMatchEarlierReleases() {
     assertThat(plan.kvBytes()).isEqualTo(44_739_242);
     assertThat(plan.cacheBytes()).isEqualTo(115_343_358);
     assertThat(MemoryPlan.of(256 * MIB, Set.of(KV_DATA)).kvBytes()).isEqualTo(89_478_485);
@@ -49,7 +49,7 @@ class MemoryAccountTest {
   }
 
   @Test
-  void workBorrowsUnusedDataSharesAndHasAnExcessWhenTheDataGrows() {
+  void clientsMayBorrowUnusedDataMemoryUntilTheDataGrows() {
     assertThat(clients.tryReserve(plan.workBytes() + 50 * MIB)).isTrue();
     assertThat(clients.excessBytes()).isZero();
 
@@ -77,7 +77,7 @@ class MemoryAccountTest {
   }
 
   @Test
-  void onePurposeCannotLockOutAnother() {
+  void aPoolKeepsItsMinimumWhenAnotherPoolFillsTheHeap() {
     clients.add(plan.heapBytes());
     MemoryPool calls = account.pool(Purpose.KV_CALLS);
 
@@ -87,7 +87,7 @@ class MemoryAccountTest {
   }
 
   @Test
-  void cachesShrinkBeforeWorkHasAnExcess() {
+  void cachesMustReleaseMemoryBeforeClientsDo() {
     MemoryPool cache = account.pool(Purpose.EVENT_CACHES);
     assertThat(cache.tryReserve(cache.availableBytes())).isTrue();
     assertThat(clients.tryReserve(clients.availableBytes())).isTrue();
@@ -97,7 +97,7 @@ class MemoryAccountTest {
   }
 
   @Test
-  void dataBeyondItsShareLeavesMemoryForWork() {
+  void workingMemoryRemainsAvailableWhenDataExceedsItsShare() {
     account.pool(CACHE_DATA).add(plan.heapBytes());
 
     assertThat(account.pool(CACHE_DATA).tryReserve(1)).isFalse();

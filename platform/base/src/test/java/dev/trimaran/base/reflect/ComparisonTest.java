@@ -46,7 +46,7 @@ class ComparisonTest {
   }
 
   @Test
-  void orderCountsOnlyInOrderedCollections() {
+  void orderMattersOnlyInOrderedCollections() {
     var reversed = new LinkedHashSet<>(List.of(2, 1));
     assertThat(compare(new HashSet<>(reversed), reversed)).isNull();
     assertThat(compare(new TreeSet<>(reversed), reversed)).isNotNull();
