@@ -47,7 +47,7 @@ class RealWorldTest {
   }
 
   @Test
-  void leavesNoPortBehindWhenItsPeersAreInvalid() throws IOException {
+  void releasesThePortWhenThePeersAreInvalid() throws IOException {
     var listen = new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.pick());
     NodeId self = new NodeId(1);
     var withItself = new RealWorldConfig(self, 7, directory, listen, Map.of(self, listen));

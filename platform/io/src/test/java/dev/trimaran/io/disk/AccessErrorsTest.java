@@ -14,7 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Errors report the cause, and their advice never separates a node from its data. */
+/** Errors report the cause, and never give advice that would start a node without its data. */
 class AccessErrorsTest {
 
   /** Denies access even when the tests run as root. */
@@ -55,7 +55,7 @@ class AccessErrorsTest {
   }
 
   @Test
-  void eachLimitOfTheSystemHasItsOwnAdvice() {
+  void givesSpecificAdviceForEachOperatingSystemLimit() {
     Map.of(
             "Read-only file system", "with write access",
             "Too many open files", "ulimit -n",

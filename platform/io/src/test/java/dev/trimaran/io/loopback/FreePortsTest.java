@@ -35,7 +35,7 @@ class FreePortsTest {
   }
 
   @Test
-  void aReservationExcludesOthersUntilANewerOneReplacesIt() {
+  void aPortReservationIsExclusiveUntilItsOwnerReplacesIt() {
     int lockPorts = FreePorts.pickBase();
     var first = new Reservations(lockPorts, 2, 1);
     var second = new Reservations(lockPorts, 2, 1);

@@ -26,7 +26,7 @@ class HelloTest {
   }
 
   @Test
-  void everyTruncationIsRefused() {
+  void rejectsEveryTruncatedInput() {
     ByteBuffer whole = new Hello(Hello.VERSION, 7, A, B, "").encode();
     for (int length = 0; length < whole.remaining(); length++) {
       ByteBuffer part = whole.slice(0, length);
@@ -63,7 +63,7 @@ class HelloTest {
   }
 
   @Test
-  void aDamagedPayloadIsRefused() {
+  void rejectsACorruptPayload() {
     ByteBuf stream = Unpooled.buffer();
     new FrameWriter().write(stream, 3, ByteBuffer.wrap(new byte[] {1, 2, 3}));
     stream.setByte(FrameReader.HEADER_BYTES + 1, 9);

@@ -102,7 +102,7 @@ class TlsAcceptorTest {
   }
 
   @Test
-  void clearTextGetsTheReplyAndDoesNotReachTheApplication() {
+  void aClearTextClientGetsAnErrorAndDoesNotReachTheApplication() {
     EmbeddedChannel channel = accept(false);
     channel.writeOutbound(bytes("from the application"));
     assertThat(channel.writeInbound(bytes("PING"))).isFalse();
