@@ -112,7 +112,7 @@ class TlsHandshakeTest {
   }
 
   @Test
-  void bothSidesNameTheFaultOfAClientCertificate() throws IOException {
+  void bothSidesReportWhyAClientCertificateWasRejected() throws IOException {
     Instant tomorrow = Instant.now().plus(Duration.ofDays(1));
     Map<Kind, Credential> faults =
         Map.of(
@@ -127,18 +127,18 @@ class TlsHandshakeTest {
   }
 
   @Test
-  void bothSidesNameTheFaultOfAServerCertificate() throws IOException {
+  void bothSidesReportWhyAServerCertificateWasRejected() throws IOException {
     Credential expired = CA.issue(node("s", "localhost").expired());
     assertFails(with(NODE), with(expired), Kind.EXPIRED, Kind.EXPIRED);
     assertFails(with(NODE), with(CA.issue(client("s"))), Kind.MISSING_USAGE, Kind.MISSING_USAGE);
-    // No alert stands for these two causes, so the server lists the candidates.
+    // TLS has no specific alert for these two causes, so the server lists the possible causes.
     assertFails(with(NODE), with(CA.issue(node("s", "other"))), Kind.WRONG_HOST, Kind.REJECTED);
     Credential foreign = FOREIGN.issue(node("s", "localhost"));
     assertFails(with(NODE), with(foreign), Kind.UNKNOWN_CA, Kind.REJECTED);
   }
 
   @Test
-  void listenersAndDiallersRejectARevokedCertificateOrIntermediateCa() throws IOException {
+  void serversAndClientsRejectARevokedCertificateOrIntermediateCa() throws IOException {
     CertificateAuthority intermediate = CA.intermediate("intermediate");
     Credential leaf = intermediate.issue(node("n2", "localhost"));
     assertThat(connects(with(leaf), with(leaf))).isTrue();
@@ -226,7 +226,7 @@ class TlsHandshakeTest {
   }
 
   @Test
-  void aDiallerChecksTheHostEvenIfItsCallerDoesNotAskForIt() throws IOException {
+  void aClientVerifiesTheHostNameEvenIfTheCallerDoesNotRequestIt() throws IOException {
     Tls tls = with(NODE).load();
     for (SSLEngine engine :
         List.of(tls.context().createSSLEngine("other", 1), tls.context().createSSLEngine())) {
@@ -265,7 +265,7 @@ class TlsHandshakeTest {
   }
 
   @Test
-  void aSeparateCertificateIsUsedForDialling() throws IOException {
+  void aSeparateCertificateIsUsedForOutgoingConnections() throws IOException {
     Credential.Paths dialling = CA.issue(client("dialler")).write(file(), file());
     Tls tls =
         with(CA.issue(server("s", "localhost")))

@@ -93,7 +93,7 @@ class TlsReloadTest {
 
   @ParameterizedTest
   @EnumSource
-  void aDiallerDoesNotResumeASessionWithARevokedServer(TlsVersion version) throws Exception {
+  void aClientDoesNotResumeASessionWithARevokedServer(TlsVersion version) throws Exception {
     Tls server = with(NODE, "n1").versions(version, version).load();
     Tls client = with(ALICE, "alice").load();
     SSLContext ofLibrary = SSLContext.getInstance("TLS");
@@ -129,7 +129,7 @@ class TlsReloadTest {
   }
 
   @Test
-  void brokenFilesLeaveThePreviousSetInUse() throws IOException {
+  void reloadingInvalidFilesKeepsThePreviousCertificates() throws IOException {
     Tls tls = with(NODE, "n1").load();
     Credential renewed = CA.issue(node("n1", "localhost"));
     PemWriter.writeCertificates(directory.resolve("n1.crt"), renewed.chain());
