@@ -177,7 +177,7 @@ class DiskFaultsTest {
     assertThat(file.read(0, ByteBuffer.allocate(2000))).isEqualTo(2000);
   }
 
-  /** The next process reads what this one wrote, synced or not. */
+  /** A restarted process reads all earlier writes, even if they were not synced. */
   @Test
   void unsyncedWritesSurviveAProcessKillButNotAPowerFailure() throws IOException {
     simulation.disk(A).settings(DiskSettings.HEALTHY.withSurvival(0));

@@ -34,7 +34,7 @@ class ShrinkingTest {
     victimsByRun.add(victims);
     for (int i = 1; i <= 20; i++) {
       int round = i;
-      // Like a client, this loop draws a different amount of numbers when faults are removed.
+      // Like a client, this loop consumes more or fewer random numbers when faults are removed.
       rounds.forEach(unused -> random.nextLong());
       simulation.run(Duration.ofMillis(simulation.faults().draw(() -> random.nextInt(100))));
       simulation
@@ -133,7 +133,7 @@ class ShrinkingTest {
   }
 
   @Test
-  void aPassingSeedRunsOnceAndDrawsTheNumbersOfItsSeed() {
+  void aPassingSeedRunsOnceWithAnUnchangedRandomSequence() {
     List<Long> drawn = new ArrayList<>();
     SeedRunner.once(
         9,
