@@ -22,7 +22,7 @@ class ClassTreeTest {
           "dev.trimaran.events.core");
   private static final String BASE = "dev.trimaran.base";
 
-  /** This module, and what is generated into the packages below raft.client and events.client. */
+  /** Exempts this module and the generated subpackages of raft.client and events.client. */
   private static final Pattern EXEMPT =
       Pattern.compile("/dev/trimaran/(rules/|(raft|events)/client/[a-z]+/)");
 

@@ -52,7 +52,7 @@ class ModuleDescriptorsTest {
   }
 
   @Test
-  void exportAllPackagesAndRequireEverythingThatTheyUse() throws IOException {
+  void modulesExportAllPackagesAndRequireAllTheirDependencies() throws IOException {
     List<ModuleDescriptor> own =
         MODULES.values().stream()
             .map(ModuleReference::descriptor)

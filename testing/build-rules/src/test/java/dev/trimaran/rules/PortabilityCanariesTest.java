@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The rules that make tests independent of the machine can fail. */
+/** Checks that the portability and timeout rules detect violations. */
 @Tag("slow")
 class PortabilityCanariesTest {
   private static final String TEST = "raft/core/src/test/java/a/ATest.java";
@@ -85,12 +85,12 @@ class PortabilityCanariesTest {
         "class ATest { @Test void m() { Shell.portable(); run(\"#!lua\"); } }",
         "class ATest { @Test @DisabledOnOs(WINDOWS) void m() { n(); } void n() { Shell.run(); } }"
       })
-  void codeThatNoUnguardedTestReachesIsAllowed(String text) {
+  void allowsNonPortableCodeUnlessAnUnguardedTestReachesIt(String text) {
     assertThat(violations(text)).isEmpty();
   }
 
   @Test
-  void procIsAlsoMissingOnMacOs() {
+  void aTestThatUsesProcMustAlsoExcludeMacOs() {
     assertThat(violations("@DisabledOnOs(WINDOWS) class ATest { Path p = Path.of(\"/proc\"); }"))
         .singleElement()
         .asString()

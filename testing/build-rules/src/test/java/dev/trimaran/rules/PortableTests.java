@@ -33,7 +33,7 @@ final class PortableTests {
           "([gs]et)?PosixFile(Permission|Attribute)\\w*|UnixOperatingSystemMXBean"
               + "|createSymbolicLink|set(Executable|Readable|Writable)");
 
-  /** A program that is named by a literal is not the JDK's, whose path must be computed. */
+  /** A literal program name means an external program, because paths of JDK tools are computed. */
   private static final Pattern PROGRAM =
       Pattern.compile(
           "(new ProcessBuilder\\((List\\.of\\()?\"[^\"]*"

@@ -63,15 +63,13 @@ class PublicApiTest {
     }
   }
 
-  /**
-   * A type in an interface is marked public, but no program can name it unless the interface is.
-   */
+  /** A type nested in an interface is public, but is accessible only if the interface is public. */
   private static boolean isNestedInHiddenType(String line, Set<String> released) {
     Matcher outer = Pattern.compile("([\\w.]+)\\$").matcher(line);
     return outer.lookingAt() && !released.contains(outer.group(1).replace('.', '/') + ".class");
   }
 
-  /** Breaks that a later release has shipped. Undoing them would break that release's users. */
+  /** Breaking changes that a later release shipped. Reverting them would break its users. */
   private static List<String> shippedBreaks(String release) throws IOException {
     Path file = RELEASED.resolve(release).resolve("broken-by-0.2.0.txt");
     return Files.exists(file) ? Files.readAllLines(file) : List.of();

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A core decides and does nothing else: no IO, thread, lock, clock, logger, unseeded randomness or
+ * A core is pure logic. It uses no I/O, thread, lock, clock, logger, unseeded randomness or
  * reflection. {@code MessageDigest} is allowed, because a hash depends only on its input. So is
  * {@code HeapSizes}, which depends only on its input and the constant size of the heap.
  */

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A timeout only ends a hang, so no test has less time than the default. A shorter timeout asserts
- * the speed of the machine. A test may repeat the default to run on a separate thread, which also
- * ends a hang that ignores interrupts.
+ * Timeouts exist only to stop hung tests, so no timeout may be shorter than the default. A shorter
+ * timeout would make the test depend on the machine's speed. A test may repeat the default to run
+ * on a separate thread, which also stops a hung test that ignores interrupts.
  */
 final class ShortTimeouts implements SourceRule {
   private static final long DEFAULT_SECONDS = 300;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Tests get their ports, waits and seeds in one way, and have only the tags that CI selects. */
+/** Tests use the shared helpers for ports, waits and seeds, and only the tags that CI selects. */
 final class TestConventions implements SourceRule {
 
   /** The start of a forbidden expression, and its replacement. */

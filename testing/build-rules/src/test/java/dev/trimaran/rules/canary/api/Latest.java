@@ -12,7 +12,7 @@ public sealed interface Latest {
   /** The old variant with one more component. */
   record First(String name, int age) implements Latest {}
 
-  /** A variant that no switch knows. */
+  /** A new variant, which existing switches do not cover. */
   record Second() implements Latest {}
 
   /** Existing uses lack the first element. */

@@ -1,4 +1,4 @@
-/** A type as it was released, and as it is: each difference breaks a program. */
+/** Two versions of an API, for testing the detection of breaking changes. */
 @NullMarked
 package dev.trimaran.rules.canary.api;
 

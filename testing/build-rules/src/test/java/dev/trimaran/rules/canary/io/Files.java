@@ -1,4 +1,4 @@
 package dev.trimaran.rules.canary.io;
 
-/** Something of io to import. */
+/** A type in the io module for other canaries to import. */
 public record Files() {}

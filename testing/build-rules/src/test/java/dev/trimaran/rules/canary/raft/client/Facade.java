@@ -1,4 +1,4 @@
 package dev.trimaran.rules.canary.raft.client;
 
-/** Something for a child to import. */
+/** A type for a subpackage to import. */
 public record Facade() {}

@@ -1,4 +1,4 @@
 package dev.trimaran.rules.canary.raft.kv;
 
-/** Something of raft.kv to import. */
+/** A type in the raft.kv module for other canaries to import. */
 public record Store() {}
