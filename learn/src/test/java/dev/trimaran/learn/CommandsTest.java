@@ -74,7 +74,7 @@ class CommandsTest {
   }
 
   @Test
-  void printsAppearInTheTrace() throws IOException {
+  void printedOutputAppearsInTheTrace() throws IOException {
     expect(0, "init", 1, scratch);
     String talks = "System.out.println(\"I time out\");";
     Files.writeString(source(1), Variant.edited(Variant.solution(1, "lab"), "term++;", talks));

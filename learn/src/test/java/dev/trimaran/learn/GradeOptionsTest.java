@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class GradeOptionsTest {
 
   @Test
-  void cellsCannotBecomeFormulasOrNewRows() {
+  void escapesFormulasAndLineBreaksInCsvCells() {
     assertThat(Csv.row(List.of("=1+1", " +1", "-1", "@A1", "\t=1", "a;=1", "a,\"b\"\nc", "a-b", 7)))
         .isEqualTo("'=1+1,' +1,'-1,'@A1,' =1,\"a;'=1\",\"a,\"\"b\"\" c\",a-b,7");
   }

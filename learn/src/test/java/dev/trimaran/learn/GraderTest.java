@@ -90,7 +90,7 @@ class GraderTest {
     assertThat(variant.step()).as("%s, and all steps pass", variant.title()).isEqualTo("passes");
   }
 
-  /** Examples find these first. Random faults must find them too. */
+  /** The examples normally detect these mistakes first. Random faults must also detect them. */
   @ParameterizedTest
   @CsvSource({
     "votes for everybody, One Vote",

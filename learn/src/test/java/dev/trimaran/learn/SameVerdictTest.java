@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The grader never flakes. */
+/** The grader's verdicts are deterministic. */
 @Tag("slow")
 @Tag("soak")
 class SameVerdictTest {

@@ -202,7 +202,7 @@ class AdapterTest {
   }
 
   @Test
-  void aLearnersLeaderRejectsAMembershipChange() throws IOException {
+  void aLeaderRunningStudentCodeRejectsAMembershipChange() throws IOException {
     startLedByFirst(0b001);
     var change = node(FIRST).changeMembers(node(FIRST).view(), Configuration.of(Set.of(FIRST)));
     await(change::isDone);
@@ -211,7 +211,7 @@ class AdapterTest {
   }
 
   @Test
-  void aLearnersFollowerStopsWhenTheMembersChange() throws IOException {
+  void aFollowerRunningStudentCodeStopsOnAMembershipChange() throws IOException {
     startLedByFirst(0b100);
     var target = new Configuration(Set.copyOf(IDS), Set.of(), Set.of(new NodeId(4)));
     var change = node(FIRST).changeMembers(node(FIRST).view(), target);

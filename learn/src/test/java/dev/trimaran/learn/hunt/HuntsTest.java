@@ -33,7 +33,7 @@ class HuntsTest {
   @Test
   @Tag("seeded")
   @Tag("slow")
-  void eachBugBreaksItsRuleInAShortStory() {
+  void eachBugViolatesItsRuleInAShortScenario() {
     assertThat(Hunts.ALL)
         .extracting(Hunt::bug)
         .containsExactlyInAnyOrderElementsOf(BROKEN.keySet());
@@ -90,7 +90,7 @@ class HuntsTest {
 
   @Test
   @Tag("seeded")
-  void withoutTheBugNoRuleBreaks() {
+  void noRuleIsViolatedWithoutTheBug() {
     for (Hunt hunt : Hunts.ALL) {
       for (long seed : Seeds.range(20).toArray()) {
         assertThat(hunt.play(seed, Set.of()).finding())

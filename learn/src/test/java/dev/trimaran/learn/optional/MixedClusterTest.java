@@ -22,7 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * All replaceable parts at once, with changes that also replace the peers of the learner's Raft.
+ * Runs all replaceable parts together, with membership changes that replace the peers of the
+ * learner's Raft.
  */
 class MixedClusterTest {
 
