@@ -35,7 +35,7 @@ const evolve = (balance: number, { type, data: { amount } }: AccountEvent): numb
 
 const account = { decide, evolve, initialState: () => 0 };
 
-test('nobody takes out more than is there', () => {
+test('rejects an overdraft', () => {
   const given = DeciderSpecification.for(account)({ type: 'Deposited', data: { amount: 100 } });
   given
     .when({ type: 'Withdraw', data: { amount: 30 } })
@@ -45,7 +45,7 @@ test('nobody takes out more than is there', () => {
     .thenThrows((error) => error.message === 'insufficient funds: the balance is 100');
 });
 
-test('the store keeps what happened', async () => {
+test('stores events', async () => {
   const store = getInMemoryEventStore();
   const handle = DeciderCommandHandler(account);
   await handle(store, 'account-7', { type: 'Deposit', data: { amount: 100 } });

@@ -28,7 +28,7 @@ public record Withdrawn(long Amount);
 public class AccountTest
 {
     [Fact]
-    public void NobodyTakesOutMoreThanIsThere()
+    public void RejectsAnOverdraft()
     {
         var account = new Account();
         account.Apply(new Deposited(100));
@@ -38,7 +38,7 @@ public class AccountTest
     }
 
     [Fact]
-    public async Task TheStoreKeepsWhatHappened()
+    public async Task StoresEvents()
     {
         var address = Environment.GetEnvironmentVariable("POSTGRES")!;
         using var store = DocumentStore.For(address);

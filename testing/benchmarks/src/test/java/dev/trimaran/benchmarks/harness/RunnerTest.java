@@ -76,7 +76,7 @@ class RunnerTest {
   }
 
   @Test
-  void aFailingProgramLosesNoOtherResults() throws Exception {
+  void keepsOtherResultsWhenOneProgramFails() throws Exception {
     var broken =
         new Contender(
             "0",
@@ -110,7 +110,7 @@ class RunnerTest {
   }
 
   @Test
-  void aContinuedRunKeepsOtherSuitesAndReplacesItsOwn(@TempDir Path directory) throws Exception {
+  void rerunningASuiteReplacesOnlyThatSuitesSavedResults(@TempDir Path directory) throws Exception {
     Path file = directory.resolve("results.json");
     for (String name : List.of("kv", "cache", "kv")) {
       var runner = new Runner(_ -> {}, file, 60);
@@ -128,7 +128,7 @@ class RunnerTest {
   }
 
   @Test
-  void failedRequestsAreAFailure() throws Exception {
+  void reportsRequestErrorsAsASuiteFailure() throws Exception {
     assertThat(
             run(suite(1, 0, program("a", true, 30, 7), program("b", true, 10, 0)))
                 .suites()

@@ -78,7 +78,7 @@ class SuiteCommandTest {
   }
 
   @Test
-  void theJsonOutputKeepsTheReleasedCells() {
+  void theCellsFieldOfTheJsonOutputIsBackwardCompatible() {
     var out = new StringWriter();
     var line =
         new CommandLine(new Fake())

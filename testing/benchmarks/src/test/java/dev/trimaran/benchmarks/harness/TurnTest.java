@@ -46,7 +46,7 @@ class TurnTest {
   }
 
   @Test
-  void onlyAPassInWhichEveryRowHasSettledCountsAsWarm() throws Exception {
+  void aPassCountsAsWarmOnlyIfEveryWorkloadHasWarmedUp() throws Exception {
     run(2, 0, 41);
     assertThat(ends(Phase.WARM)).containsExactly(44.0, 46.0);
     assertThat(result.notes()).isEmpty();
@@ -60,13 +60,13 @@ class TurnTest {
   }
 
   @Test
-  void everyRowSeesTheSameMeanAgeInTheFirstPhase() throws Exception {
+  void coldWorkloadsAreMeasuredAtTheSameMeanUptime() throws Exception {
     run(2, 2, 0);
     assertThat(ends(Phase.COLD)).containsExactly(7.0, 7.0);
   }
 
   @Test
-  void rowsThatDoNotFitIntoTheFirstTenSecondsAreOmitted() throws Exception {
+  void omitsColdWorkloadsThatDoNotFitIntoTheFirstTenSeconds() throws Exception {
     run(4, 8.5, 0);
     assertThat(ends(Phase.COLD)).hasSize(2).allMatch(end -> end <= 10);
     assertThat(result.notes()).singleElement().asString().contains("did not fit");

@@ -71,7 +71,7 @@ class LoadGeneratorTest {
 
   @Test
   @Tag("slow")
-  void makesAsManyCallsAsAskedAndEveryKeyArrives() throws Exception {
+  void makesTheRequestedNumberOfCallsAndSendsEveryKey() throws Exception {
     try (var generator = new LoadGenerator()) {
       var puts = Puts.inOrder(new KeySpace(5_000), 256);
       LoadResult result = generator.runCalls(puts, shape(3, 50), 5_000, Duration.ofMinutes(1));
@@ -117,7 +117,7 @@ class LoadGeneratorTest {
     assertThat(leases.ended.get()).as("calls that the client ended").isEqualTo(10);
   }
 
-  /** Lease {@code client + 1} for each client. */
+  /** Each client uses the lease ID {@code client + 1}. */
   private static final class KeepAlives implements Workload {
 
     @Override
@@ -130,7 +130,7 @@ class LoadGeneratorTest {
       return true;
     }
 
-    /** After the tag comes the lease. */
+    /** The lease ID follows the protobuf field tag. */
     @Override
     public int checkedByteOffset() {
       return 1;

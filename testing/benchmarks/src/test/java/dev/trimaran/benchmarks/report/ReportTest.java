@@ -98,7 +98,7 @@ class ReportTest {
   }
 
   @Test
-  void aBusyCompilerIsMarkedAndTheFloorIsShown() {
+  void marksResultsWithJitActivityAndShowsTheLatencyFloor() {
     SuiteResult base = suite();
     var values =
         Map.of(Metric.PER_SECOND, 200.0, Metric.COMPILER, 11.0, Metric.FLOOR, 0.2, Metric.P50, 0.5);

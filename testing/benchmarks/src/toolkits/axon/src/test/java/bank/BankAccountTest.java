@@ -66,7 +66,7 @@ class BankAccountTest {
   }
 
   @Test
-  void nobodyTakesOutMoreThanIsThere() {
+  void rejectsAnOverdraft() {
     var fixture = AxonTestFixture.with(bank());
     var account = fixture.given().event(new Deposited("7", 100));
     var refusal = account.when().command(new Withdraw("7", 101)).then();
@@ -76,7 +76,7 @@ class BankAccountTest {
   }
 
   @Test
-  void theStoreKeepsWhatHappened() {
+  void storesEvents() {
     var application = bank().start();
     var commands = application.getComponent(CommandGateway.class);
     commands.sendAndWait(new Deposit("7", 100));

@@ -45,7 +45,7 @@ class BankAccountTest {
   }
 
   @Test
-  void nobodyTakesOutMoreThanIsThere() {
+  void rejectsAnOverdraft() {
     List<Event> given = List.of(new Deposited(100));
     assertEquals(List.of(new Withdrawn(30)), withdraw(given.stream(), 30).toList());
     var refusal = assertThrows(IllegalStateException.class, () -> withdraw(given.stream(), 101));
@@ -53,7 +53,7 @@ class BankAccountTest {
   }
 
   @Test
-  void theStoreKeepsWhatHappened() {
+  void storesEvents() {
     var store = new InMemoryEventStore();
     var json = new JacksonCloudEventConverter<Event>(new ObjectMapper(), URI.create("urn:bank"));
     var service = new GenericApplicationService<>(store, json);
