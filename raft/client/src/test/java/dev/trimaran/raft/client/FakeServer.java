@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** A key-value service that sends the scripted replies, and then always succeeds. */
 final class FakeServer extends KVGrpc.KVImplBase implements AutoCloseable {
 
-  /** How one request is met. */
+  /** The scripted reaction to one request. */
   sealed interface Reply {
     record Failure(Status status) implements Reply {}
 
@@ -81,7 +81,7 @@ final class FakeServer extends KVGrpc.KVImplBase implements AutoCloseable {
       }
       case Reply.Failure(Status status) -> responses.onError(status.asRuntimeException());
       case Reply.Silence ignored -> {
-        // The caller waits.
+        // Sends no response, so the caller keeps waiting.
       }
     }
   }

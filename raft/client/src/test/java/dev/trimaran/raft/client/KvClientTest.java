@@ -135,7 +135,7 @@ class KvClientTest {
 
   @Test
   @Tag("slow")
-  void aWriteWithoutAnAnswerIsIndefinite() throws IOException {
+  void aWriteWithoutAResponseHasAnUnknownOutcome() throws IOException {
     FakeServer server = server(Reply.silence());
     KvClientConfig config = KvClientConfig.of(List.of(server.endpoint()));
     KvException failure = failure(client(config.withTimeout(Duration.ofSeconds(4))));
@@ -231,7 +231,7 @@ class KvClientTest {
   }
 
   @Test
-  void aRejectionIsNotDefiniteAfterALostReplyOrAtTheQuota() throws IOException {
+  void theOutcomeIsUnknownAfterAQuotaErrorOrARejectedRetry() throws IOException {
     KvClient client =
         client(
             server(

@@ -66,7 +66,7 @@ class KvSecurityTest {
     return failure;
   }
 
-  /** Starts a watch and returns the reason for its end. */
+  /** Starts a watch and returns the error that terminates it. */
   private CompletableFuture<KvException> watch(KvClient client) {
     var end = new CompletableFuture<KvException>();
     opened(
@@ -124,7 +124,7 @@ class KvSecurityTest {
   }
 
   @Test
-  void onlyAWriteWithAnOutdatedTokenIsRepeatedAndNotForever() throws IOException {
+  void retriesAWriteOnlyForAnOutdatedTokenAndUpToALimit() throws IOException {
     LoginServer server = server();
     KvClient client = client(LOGIN, server.address());
     server.putErrors.add(Status.UNAVAILABLE.withDescription("etcdserver: request timed out"));
