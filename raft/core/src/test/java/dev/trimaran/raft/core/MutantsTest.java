@@ -8,7 +8,7 @@ import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The invariants of the random runs find each bug that lives in the core. */
+/** The invariants of the random runs detect each bug that is planted in the core. */
 class MutantsTest {
 
   private static final int MAX_SEEDS = 3000;
@@ -35,7 +35,7 @@ class MutantsTest {
     };
   }
 
-  /** Words of the guarantee that the bug breaks: another failure would be another bug. */
+  /** Returns part of the expected failure message. Any other failure indicates a different bug. */
   private static String guarantee(PlantedBug bug) {
     return switch (bug) {
       case REPLY_BEFORE_PERSIST -> "durable on a quorum";

@@ -55,7 +55,7 @@ class ReconfigurationTest {
   }
 
   @Test
-  void theCommittedConfigurationAsTargetAppendsNothing() {
+  void aChangeToTheCurrentConfigurationAppendsNoEntry() {
     long last = first.view().lastIndex();
     change("1", "");
     assertThat(first.view().lastIndex()).isEqualTo(last);
@@ -92,7 +92,7 @@ class ReconfigurationTest {
   void rule2TheNextLeaderAppendsTheFinalEntry() {
     grow("123", "45");
     first.changeMembers(first.view(), members("345", ""));
-    cluster.isolate(first); // the joint entry is already on its way
+    cluster.isolate(first); // the joint entry is already in flight
     run(60);
     assertThat(cluster.node(4).view().configuration()).isEqualTo(members("345", ""));
   }
@@ -209,7 +209,7 @@ class ReconfigurationTest {
   }
 
   @Test
-  void aRejoiningVoterCountsInNeitherHalfOfAJointQuorum() {
+  void aRejoiningVoterDoesNotCountTowardAJointQuorum() {
     long committed = rejoinDuringJointConsensus();
     assertThat(cluster.node(2).view().durable()).isEqualTo(first.view().lastIndex());
     assertThat(first.view().committed()).isEqualTo(committed);

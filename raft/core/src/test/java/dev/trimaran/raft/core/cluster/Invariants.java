@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The guarantees of figure 3 and some more, checked after every step. */
+/** Checks the guarantees of the Raft paper's figure 3, among others, after every step. */
 public final class Invariants implements Observer {
 
   private final Map<Long, NodeId> leaders = new HashMap<>();

@@ -140,7 +140,7 @@ public final class RandomRun {
     return leader == null ? node : leader;
   }
 
-  /** A run of ticks on one node: the others stand still, or this one was ahead. */
+  /** Ticks only this node, as if its clock ran fast or the other nodes were paused. */
   private void haste(TestNode node) {
     for (int i = random.nextInt(25); i > 0; i--) {
       node.step(new Input.Tick());
@@ -176,7 +176,7 @@ public final class RandomRun {
     node.step(new Input.Proposed(two ? List.of(one, other) : List.of(one)));
   }
 
-  /** Everything heals: a leader emerges, commits, and all nodes reach the same state. */
+  /** Heals all faults. A leader must then be elected and commit, and all nodes must converge. */
   private void peace() {
     cluster.network().heal();
     long before = invariants.highestCommitted();

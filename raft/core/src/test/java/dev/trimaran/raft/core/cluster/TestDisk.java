@@ -76,7 +76,7 @@ public final class TestDisk {
     return snapshotDigest;
   }
 
-  /** Whether the entry survives a crash, in the log or under a snapshot. */
+  /** Returns whether the entry is durable, either in the log or as part of a snapshot. */
   boolean holds(Entry entry) {
     SnapshotMeta meta = snapshot;
     if (meta != null && meta.index() >= entry.index()) {

@@ -7,10 +7,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Messages on their way, in the order they were sent. */
+/** The messages in flight, in the order in which they were sent. */
 public final class TestNetwork {
 
-  /** One message on its way. */
+  /** A message in flight. */
   public record Packet(NodeId from, NodeId to, Message message) {}
 
   /** A link that is blocked in one direction. */
@@ -38,8 +38,8 @@ public final class TestNetwork {
   }
 
   /**
-   * Drops the packets to a node that lost its disk. Packets from the node stay on their way, except
-   * for those of an earlier rejoin.
+   * Drops the packets to a node that lost its disk. Packets from the node remain in flight, unless
+   * they belong to an earlier rejoin.
    */
   void closeConnections(NodeId node) {
     packets.removeIf(packet ->

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** One core with a disk that is a queue of writes, and a machine that is a running digest. */
+/** One Raft core. Its disk is a queue of writes, and its state machine is a running digest. */
 public final class TestNode {
 
   private final NodeId id;
@@ -72,7 +72,7 @@ public final class TestNode {
     return disk;
   }
 
-  /** The log in memory, as far as it was handed to the disk. */
+  /** Returns the entries that were submitted to the disk, whether or not they are durable yet. */
   public TreeMap<Long, Entry> log() {
     return log;
   }
@@ -143,7 +143,7 @@ public final class TestNode {
         || (disk.holds(entry) && (gate == null || entry.index() > gate.barrier()));
   }
 
-  /** Returns the configurations of the snapshot, or the first one, and of the log after it. */
+  /** Returns the snapshot's (or the initial) configuration, and the later ones in the log. */
   TreeMap<Long, Configuration> configurations() {
     SnapshotMeta meta = disk.snapshot();
     long base = meta == null ? 0 : meta.index();
@@ -184,7 +184,7 @@ public final class TestNode {
     }
   }
 
-  /** A snapshot is its digest, in as many chunks as it takes. */
+  /** Reads one chunk of the snapshot, whose only content is the digest. */
   private void readChunk(Effect.ReadSnapshotChunk read) {
     SnapshotMeta meta = disk.snapshot();
     if (meta == null || meta.index() != read.snapshotIndex() || read.offset() >= Long.BYTES) {
@@ -198,7 +198,7 @@ public final class TestNode {
     completions.add(new Input.SnapshotChunkRead(read.to(), meta, from, data, to == all.length));
   }
 
-  /** Each fifth time the disk refuses. */
+  /** Reads entries from the disk. Every fifth read fails. */
   private void readEntries(Effect.ReadEntries read) {
     int max = (int) Math.min(read.maxEntries(), read.last() - read.from() + 1);
     List<Entry> entries =
@@ -253,7 +253,7 @@ public final class TestNode {
     return !applyQueue.isEmpty();
   }
 
-  /** Applies all that was handed over. */
+  /** Applies all queued entries to the state machine. */
   public void apply() {
     while (!applyQueue.isEmpty()) {
       Entry entry = applyQueue.removeFirst();
@@ -267,7 +267,7 @@ public final class TestNode {
     step(new Input.Applied(applied));
   }
 
-  /** Takes a snapshot of what is applied, keeping {@code retained} entries before it. */
+  /** Snapshots the applied state, and keeps {@code retained} entries before the snapshot. */
   public void snapshot(long retained) {
     View view = core.view();
     if (applied == view.snapshotIndex() || view.applied() != applied || installs()) {
@@ -286,7 +286,7 @@ public final class TestNode {
     return diskQueue.stream().anyMatch(effect -> effect instanceof Effect.InstallSnapshot);
   }
 
-  /** A crash loses what was not durable; the node starts again from its disk. */
+  /** Simulates a crash: discards unsynced writes, and restarts the node from its disk. */
   public void restart() {
     diskQueue.clear();
     applyQueue.clear();

@@ -1,4 +1,4 @@
-/** A cluster of cores without a node around them: disk, network and machine are lists. */
+/** A cluster of bare Raft cores, with in-memory disks, network and state machines. */
 @NullMarked
 package dev.trimaran.raft.core.cluster;
 

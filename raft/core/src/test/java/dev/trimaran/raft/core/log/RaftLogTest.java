@@ -115,7 +115,7 @@ class RaftLogTest {
   }
 
   @Test
-  void aSnapshotThatTheStoredLogContradictsSupersedesIt() {
+  void aSnapshotSupersedesAConflictingStoredLog() {
     var stored = List.of(entry(1, 1), entry(2, 1), entry(3, 1));
     var log = new RaftLog(new Restored(new HardState(2, null), meta(2, 2), stored));
     assertThat(log.firstIndex()).isEqualTo(3);

@@ -23,7 +23,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Ongaro and Ousterhout (extended version), section by section, and figure 2 beside them. */
+/**
+ * Tests the rules of the Raft paper (Ongaro and Ousterhout, extended version) by section, including
+ * the rules of figure 2.
+ */
 class RaftPaperTest {
 
   @Nested
@@ -146,7 +149,7 @@ class RaftPaperTest {
     }
 
     @Test
-    void oneVoterCountsOnce() {
+    void aDuplicateVoteCountsOnce() {
       TestBench bench = TestBench.of(5);
       bench.stand();
       for (int i = 0; i < 5; i++) {
@@ -253,7 +256,7 @@ class RaftPaperTest {
     }
 
     @Test
-    void theLeadersOwnDiskCountsOnceItIsDurable() {
+    void theLeaderCountsTowardACommitOnlyAfterItsOwnFsync() {
       TestBench bench = TestBench.leader(3);
       bench.acknowledge(2, 1);
       assertThat(bench.view().committed()).isZero();
@@ -262,7 +265,7 @@ class RaftPaperTest {
     }
 
     @Test
-    void entriesOfEarlierLeadersAreCommittedWithItsOwn() {
+    void committingAnEntryAlsoCommitsEntriesOfEarlierTerms() {
       TestBench bench = TestBench.withLog(1, 1);
       bench.elect();
       bench.persist();
@@ -273,7 +276,7 @@ class RaftPaperTest {
     }
 
     @Test
-    void aFollowerAppliesWhatTheLeaderSaysIsCommittedInLogOrder() {
+    void aFollowerAppliesCommittedEntriesInLogOrder() {
       TestBench bench = TestBench.of(3);
       bench.append(1, 0, 0, 0, TestBench.entry(1, 1), TestBench.entry(2, 1));
       bench.persist();
@@ -392,7 +395,7 @@ class RaftPaperTest {
 
     /** Figure 8: replicas of an entry of an earlier term are not counted. */
     @Test
-    void onlyEntriesOfTheOwnTermAreCommittedByCounting() {
+    void onlyCurrentTermEntriesAreCommittedByCountingReplicas() {
       TestBench bench = TestBench.ofFiveWithLog(1, 2);
       bench.elect();
       bench.persist();
@@ -459,14 +462,14 @@ class RaftPaperTest {
     }
 
     @Test
-    void aLeaderThatNoQuorumAnswersStepsDown() {
+    void aLeaderStepsDownWithoutResponsesFromAQuorum() {
       TestBench bench = TestBench.leader(3);
       bench.ticks(20);
       assertThat(bench.view().role()).isEqualTo(Role.FOLLOWER);
     }
 
     @Test
-    void aLeaderOpensItsTermWithAnEntryThatIsEmpty() {
+    void aNewLeaderAppendsANoOpEntry() {
       TestBench bench = TestBench.leader(3);
       assertThat(bench.all(Effect.Persist.class).getLast().entries())
           .singleElement()
@@ -474,7 +477,7 @@ class RaftPaperTest {
     }
 
     @Test
-    void aReadWaitsForTheOpeningEntryAndForAQuorum() {
+    void aReadWaitsForTheNoOpEntryAndForAQuorum() {
       TestBench bench = TestBench.leader(3);
       bench.persist();
       bench.step(new Input.ReadRequested(5));

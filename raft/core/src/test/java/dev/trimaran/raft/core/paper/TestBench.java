@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
-/** One core, as node 1; the test plays its disk and its peers 2 to n. */
+/** One Raft core as node 1. The test acts as its disk and as its peers 2 to n. */
 final class TestBench {
 
   static final RaftLimits LIMITS = new RaftLimits(10, 2, 1000, 100, 8, 10_000, 1000, 64);
@@ -45,7 +45,7 @@ final class TestBench {
     return new TestBench(3, seed, Restored.NOTHING);
   }
 
-  /** A node of three whose stored log has these terms, and whose own term is the last of them. */
+  /** Returns one of three nodes. Its log has the given terms, and the last is its current term. */
   static TestBench withLog(long... terms) {
     return new TestBench(3, 1, stored(terms));
   }
@@ -66,7 +66,7 @@ final class TestBench {
     return new Restored(new HardState(terms[terms.length - 1], null), null, entries);
   }
 
-  /** A node of {@code size} that leads its first term; its opening entry is not yet committed. */
+  /** Returns the first leader of {@code size} nodes. Its no-op entry is not yet committed. */
   static TestBench leader(int size) {
     TestBench bench = of(size);
     bench.elect();
@@ -154,7 +154,7 @@ final class TestBench {
     return receive(2, request);
   }
 
-  /** All effects so far of one kind. */
+  /** Returns all effects of the given type so far. */
   <E extends Effect> List<E> all(Class<E> kind) {
     return of(effects, kind);
   }
@@ -163,7 +163,7 @@ final class TestBench {
     return effects.stream().filter(kind::isInstance).map(kind::cast).toList();
   }
 
-  /** The messages of one kind among effects. */
+  /** Returns the messages of the given type that the effects send. */
   static <M extends Message> List<M> sent(List<Effect> effects, Class<M> kind) {
     return of(effects, Effect.Send.class).stream()
         .map(Effect.Send::message)

@@ -1,4 +1,4 @@
-/** The sentences of the paper that say something testable, one test for each. */
+/** One test for each testable statement of the Raft paper. */
 @NullMarked
 package dev.trimaran.raft.core.paper;
 

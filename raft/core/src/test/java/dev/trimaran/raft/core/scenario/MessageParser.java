@@ -17,7 +17,7 @@ import java.util.ArrayList;
  * granted TERM
  * refused TERM
  * readindex TERM CONTEXT
- * snapshot TERM INDEX TERM VOTERS   the whole of it in one chunk
+ * snapshot TERM INDEX TERM VOTERS   a complete snapshot in one chunk
  * </pre>
  */
 final class MessageParser {

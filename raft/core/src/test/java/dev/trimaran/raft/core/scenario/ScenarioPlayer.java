@@ -28,26 +28,26 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Plays one scenario. Commands, one a line; nodes are 1, 2, ...:
+ * Runs one scenario, with one command per line. Nodes are numbered 1, 2, ...:
  *
  * <pre>
  * nodes N [chunk=BYTES]       a new cluster
  * log N TERM ...              node N starts with a durable log of these terms
  * tick N COUNT                time passes on N
- * campaign N                  time passes on N until it stands, others let it
+ * campaign N                  time passes on N until it starts an election
  * propose N TEXT              a client of N proposes
  * read N ID                   a client of N reads
- * transfer N TARGET           the operator of N hands over
+ * transfer N TARGET           N transfers leadership to TARGET
  * unreachable N PEER          the transport of N lost PEER
  * persist N                   the oldest write of N is durable
- * apply N                     the machine of N applies what it was given
+ * apply N                     N applies its queued entries
  * snapshot N RETAIN           N takes a snapshot
  * deliver [A] [B]             packets (from A to B) arrive, oldest first
- * duplicate A B               the oldest packet from A to B arrives and stays on its way
+ * duplicate A B               the oldest packet from A to B arrives and also remains in flight
  * hold A B, release           packets from A to B are put aside, and put back
  * drop A B                    packets from A to B are lost
  * send A B MESSAGE ...        a forged packet; see {@link MessageParser}
- * crash N                     N loses what is not durable and starts again
+ * crash N                     N loses its unsynced writes and restarts
  * settle                      all packets, writes and applications, until nothing is left
  * show N                      the visible state
  * </pre>
@@ -70,7 +70,7 @@ final class ScenarioPlayer implements Observer {
     return new Settings(new RaftLimits(10, 2, 1000, 100, 8, 10_000, 1000, chunk), bugs);
   }
 
-  /** Plays one command and returns what happened. */
+  /** Runs one command and returns its trace. */
   String play(String command) {
     trace.setLength(0);
     String[] words = command.split(" +");
@@ -144,7 +144,7 @@ final class ScenarioPlayer implements Observer {
     node.restart();
   }
 
-  /** Ticks until the node asks for votes; others have not heard a leader for as long. */
+  /** Ticks the node until it campaigns, after advancing the other followers' election timers. */
   private void campaign(TestNode node) {
     quiet = true;
     for (TestNode other : cluster.nodes()) {

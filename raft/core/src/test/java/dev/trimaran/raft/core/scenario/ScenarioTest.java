@@ -12,8 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Plays every scenario and compares its trace. {@code -Dscenarios.rewrite=true} writes the traces
- * anew: review them as a diff.
+ * Runs every scenario and compares its trace with the expected trace. {@code
+ * -Dscenarios.rewrite=true} regenerates the expected traces; review the diff afterward.
  */
 class ScenarioTest {
 
@@ -38,7 +38,7 @@ class ScenarioTest {
     }
   }
 
-  /** Comments, blank lines and commands stay; what follows a command is its trace. */
+  /** Copies comments, blank lines and commands, and appends each command's trace to it. */
   private static String play(String scenario) {
     var player = new ScenarioPlayer(Set.of());
     var written = new StringBuilder();

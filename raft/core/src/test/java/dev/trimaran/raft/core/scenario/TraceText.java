@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Effects, messages and views in words, short enough to read in a row. */
+/** Formats effects, messages and views as short lines of text. */
 final class TraceText {
 
   private TraceText() {}

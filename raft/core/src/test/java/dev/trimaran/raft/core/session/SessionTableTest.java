@@ -93,7 +93,7 @@ class SessionTableTest {
         .isInstanceOf(InvariantViolation.class);
   }
 
-  /** Any interleaving of retries is applied as a map that remembers everything would say. */
+  /** For any interleaving of retries, the table matches a model that stores every result. */
   @Test
   @Tag("seeded")
   void agreesWithAModelAndSurvivesItsOwnSnapshot() {
