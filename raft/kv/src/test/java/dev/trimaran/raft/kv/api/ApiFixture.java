@@ -51,7 +51,7 @@ final class ApiFixture implements AutoCloseable {
     this(limits, rootPassword, retention, unused -> {});
   }
 
-  /** Lets {@code beforeStart} give the node the state in which the API finds it. */
+  /** Calls {@code beforeStart} to set up the node's state before the API starts. */
   ApiFixture(
       KvLimits limits,
       Optional<String> rootPassword,
@@ -61,7 +61,7 @@ final class ApiFixture implements AutoCloseable {
     this(limits, MemoryAccount.forRoles(Purpose.KV_DATA), rootPassword, retention, beforeStart);
   }
 
-  /** Creates a node whose account divides a heap of the given size. */
+  /** Creates a node whose memory limits are derived from the given heap size. */
   static ApiFixture withHeap(long heapBytes) throws IOException {
     MemoryPlan plan = MemoryPlan.of(heapBytes, Set.of(Purpose.KV_DATA));
     return new ApiFixture(
@@ -136,7 +136,7 @@ final class ApiFixture implements AutoCloseable {
     offset.addAndGet(time.toNanos());
   }
 
-  /** The call is refused with exactly this code and text. */
+  /** Asserts that the call fails with exactly this status code and message. */
   static void assertRefused(Status.Code code, String text, ThrowingCallable call) {
     Assertions.assertThatThrownBy(call)
         .isInstanceOfSatisfying(

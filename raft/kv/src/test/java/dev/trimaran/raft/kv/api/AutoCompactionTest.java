@@ -13,11 +13,10 @@ class AutoCompactionTest {
   private static final long SECOND = 1_000_000_000L;
 
   /**
-   * Runs for some minutes, one write a second, and lists what was compacted when: {@code
-   * second:revision}.
+   * Simulates one write per second, and returns each compaction as {@code second:revision}.
    *
-   * @param leads in which seconds this node leads
-   * @param succeeds in which seconds a compaction has an effect
+   * @param leads selects the seconds in which this node is the leader
+   * @param succeeds selects the seconds in which a compaction succeeds
    */
   private static List<String> run(
       HistoryRetention retention, int minutes, LongPredicate leads, LongPredicate succeeds) {

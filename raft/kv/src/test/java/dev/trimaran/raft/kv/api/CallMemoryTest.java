@@ -55,7 +55,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The services on the smallest account of an embedded member. */
+/** Tests the services with the minimum memory budget of an embedded member. */
 @Tag("slow")
 class CallMemoryTest {
 
@@ -330,7 +330,7 @@ class CallMemoryTest {
   }
 
   @Test
-  void leasesFillTheStore() {
+  void leasesCountTowardTheQuota() {
     for (int id = 1; id < 40_000; id++) {
       fixture
           .node

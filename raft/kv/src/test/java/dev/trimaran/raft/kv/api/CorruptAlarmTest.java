@@ -87,7 +87,7 @@ class CorruptAlarmTest {
         () -> kv.put(PutRequest.getDefaultInstance()));
     var hash = MaintenanceGrpc.newBlockingStub(fixture.channel);
     assertThat(hash.hashKV(HashKVRequest.getDefaultInstance()).getHash()).isNotZero();
-    fixture.pass(Duration.ofHours(1)); // the lease is over, and stays as long as the alarm
+    fixture.pass(Duration.ofHours(1)); // the alarm defers the revocation of the expired lease
     alarm(AlarmAction.DEACTIVATE);
     assertThat(kv.range(RANGE).getHeader().getRevision()).isGreaterThanOrEqualTo(2);
   }

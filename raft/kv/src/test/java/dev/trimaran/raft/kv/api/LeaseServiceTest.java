@@ -103,7 +103,7 @@ class LeaseServiceTest {
     assertThat(state(99).getGrantedTTL()).isZero();
   }
 
-  /** Another node has applied the grant and answered its client; the leader is about to. */
+  /** Another node has applied and acknowledged the grant before the leader has applied it. */
   @Test
   void findsALeaseThatIsCommittedButNotYetApplied() {
     for (boolean renewed : new boolean[] {true, false}) {
@@ -202,7 +202,7 @@ class LeaseServiceTest {
     assertThat(state(5).getTTL()).isEqualTo(-1);
   }
 
-  /** A grant and a revocation between two looks of the clock must not hide each other. */
+  /** A grant and a revocation between two expiry checks must both be noticed. */
   @Test
   void aLeaseGrantedDuringAnotherRevocationStillExpires() {
     CollectingObserver<WatchResponse> watch = new CollectingObserver<>();

@@ -111,7 +111,7 @@ final class LocalMembership implements Membership {
   @Override
   public CompletableFuture<MemberList> promote(NodeId id) {
     return change(seen -> {
-      // A learner that has caught up has also reported.
+      // A learner that has caught up has also reported its release.
       String name = ListChanges.requireLearner(seen, id).name();
       return ListChanges.promote(ListChanges.report(seen, id, name, Set.of(1L), Set.of()), id);
     });

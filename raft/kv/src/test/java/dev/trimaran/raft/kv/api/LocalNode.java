@@ -43,12 +43,12 @@ final class LocalNode implements RaftNode {
     this.machine = machine;
   }
 
-  /** From now on every request fails so, or none when null. */
+  /** Makes all later requests fail for the given reason. Null restores normal operation. */
   void fail(RaftException.@Nullable Reason reason) {
     failure = reason;
   }
 
-  /** From now on this node leads, another does, or none when null. */
+  /** Sets the leader. Null means that there is no leader. */
   void lead(@Nullable NodeId next) {
     leader = next;
   }
@@ -68,7 +68,7 @@ final class LocalNode implements RaftNode {
     return CompletableFuture.completedFuture(result);
   }
 
-  /** Others have committed a command, which this node applies before the next read. */
+  /** Simulates a commit by other nodes. This node applies the command before the next read. */
   synchronized void committed(byte[] command) {
     committed.add(command);
   }
@@ -125,7 +125,7 @@ final class LocalNode implements RaftNode {
     listener.changed(view());
   }
 
-  /** The other node, asked, has the clock of this one: as if it led. */
+  /** Answers a request to a peer with this node's own handler, which stands in for the leader. */
   @Override
   public CompletableFuture<byte[]> ask(NodeId peer, byte[] question, Duration timeout) {
     AskHandler asked = handler;

@@ -170,10 +170,10 @@ class LockAndElectionTest {
   }
 
   @Test
-  void aWaiterSurvivesATimeWithoutALeader() {
+  void aWaiterSurvivesATemporaryLossOfTheLeader() {
     lock(A);
     var waiter = waiter(B, Context.ROOT);
-    synchronized (fixture.node) { // The waiter wakes up, but cannot read before reads fail.
+    synchronized (fixture.node) { // The waiter must not read before the failure is injected.
       var release = DeleteRangeRequest.newBuilder().setKey(copyFromUtf8("job/a")).build();
       fixture.node.propose(KvCommand.deleteRange(release)).join();
       fixture.node.fail(RaftException.Reason.NO_LEADER);

@@ -115,7 +115,7 @@ class LoginTest {
   }
 
   @Test
-  void aTokenExpiresOnlyWithoutUse() {
+  void aTokenExpiresOnlyWhenIdle() {
     AuthClient used = AuthClient.enable(fixture);
     AuthClient unused = used.addUser("idle");
     for (int i = 0; i < 3; i++) {
@@ -145,7 +145,7 @@ class LoginTest {
   }
 
   @Test
-  void aNodeBehindATokenCatchesUpOrFails() {
+  void aLaggingNodeMustCatchUpToValidateANewerToken() {
     ByteString key = Passwords.newTokenKey();
     fixture.node.committed(KvCommand.auth(new AuthChange.AddUser("root", FOREIGN_HASH)));
     fixture.node.committed(KvCommand.auth(new AuthChange.GrantRole("root", "root")));
@@ -217,7 +217,7 @@ class LoginTest {
   }
 
   @Test
-  void aTokenThatDoesNotFitIntoTheTableExpiresAfterItsIssue() {
+  void usingATokenDoesNotExtendItsTtlWhenTheTokenTableIsFull() {
     var seconds = new AtomicLong();
     Clock clock =
         new Clock() {

@@ -69,7 +69,7 @@ class StartupBarrierTest {
   }
 
   @Test
-  void theFirstCallIsDecidedByTheCurrentUsers() throws IOException {
+  void theFirstCallIsAuthorizedAgainstTheCurrentUsers() throws IOException {
     try (ApiFixture fixture =
         startWithoutLeader(
             ENABLE,

@@ -23,7 +23,7 @@ class UnsupportedCallsTest {
     fixture.close();
   }
 
-  /** gRPC's own text for an unknown method never answers a method of etcd 3.4. */
+  /** No method of etcd 3.4 may return gRPC's generic error for an unknown method. */
   @Test
   void everyMethodOfEtcdIsRegistered() {
     Set<String> names = new HashSet<>();

@@ -180,7 +180,7 @@ class WatchServiceTest {
     }
   }
 
-  /** History comes in messages of a moderate size, however much there is. */
+  /** Past events are split into responses of bounded size, however long the history is. */
   @Test
   void aWatchCatchesUpInResponsesOfBoundedSize() {
     for (int i = 0; i < 6; i++) {
@@ -239,7 +239,7 @@ class WatchServiceTest {
     }
   }
 
-  /** A watch on a stream of its own that requires a leader. */
+  /** Opens a watch on a separate stream that requires a leader. */
   private CollectingObserver<WatchResponse> strict() {
     Metadata metadata = new Metadata();
     metadata.put(Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER), "true");

@@ -132,7 +132,7 @@ class BoltFileTest {
   }
 
   @Test
-  void aCorruptByteInAnyHeaderOrElementCausesNoOtherException() throws IOException {
+  void aCorruptByteCausesOnlyMalformedFileException() throws IOException {
     byte[] file = encode(Map.of("b", items(5, 8, 2 * PAGE), "c", items(2, 4, 8))).array();
     Path path = Files.write(directory.resolve("db"), file);
     int rejected = 0;

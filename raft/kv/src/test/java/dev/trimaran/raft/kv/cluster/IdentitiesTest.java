@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class IdentitiesTest {
 
-  /** As an etcd 3.4.23 of these flags says of itself. */
+  /** The expected IDs are those that etcd 3.4.23 reports with the same flags. */
   @Test
   void memberAndClusterIdsMatchEtcd() {
     NodeId id = Identities.member(List.of("http://127.0.0.1:32380"), "etcd-cluster");

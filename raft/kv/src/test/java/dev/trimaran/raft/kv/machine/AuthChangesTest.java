@@ -189,7 +189,7 @@ class AuthChangesTest {
   }
 
   @Test
-  void nothingNewIsWrittenUntilAuthIsUsed() throws IOException {
+  void commandsAndSnapshotsKeepTheOldFormatUntilAuthIsUsed() throws IOException {
     byte[] compaction = Commands.compact(1);
     assertThat(KvCommand.asSystem(store.auth(), compaction)).isSameAs(compaction);
     assertThat(KvCommand.asUser(Caller.ANONYMOUS, compaction)).isSameAs(compaction);

@@ -79,7 +79,7 @@ class AuthPropertyTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Tag("seeded")
-  void checksEqualTheModel(long seed) throws IOException {
+  void permissionChecksMatchTheModel(long seed) throws IOException {
     random = new Random(seed);
     store.change(new AddUser("u", ""));
     ROLES.forEach(role -> store.change(new AddRole(role)));

@@ -10,7 +10,7 @@ import dev.trimaran.raft.client.etcd.RangeRequest;
 import dev.trimaran.raft.client.etcd.RequestOp;
 import dev.trimaran.raft.client.etcd.TxnRequest;
 
-/** Short ways to say commands. */
+/** Factory methods for commands. */
 final class Commands {
 
   private Commands() {}

@@ -119,7 +119,7 @@ class KvMachinePropertyTest {
     assertThat(future.error()).isEqualTo(KvError.FUTURE_REVISION);
   }
 
-  /** Snapshot, then changes while it is written, restored, and the same changes again. */
+  /** Applies changes while a snapshot is written, then restores it and replays those changes. */
   private KvMachine restoredFromConcurrentSnapshot(SeededRandomness random, int step)
       throws IOException {
     var out = new ByteArrayOutputStream();

@@ -25,10 +25,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * A lock under a lease does not guarantee mutual exclusion. A holder that pauses longer than its
- * lease continues as if it held the lock. What protects the data is the lock's create revision,
- * compared in the transaction that writes: it fences off the late holder, whatever leader and node
- * it talks to.
+ * A lock under a lease does not guarantee mutual exclusion: a holder that pauses for longer than
+ * its lease continues as if it held the lock. Each write therefore compares the lock's create
+ * revision in a transaction, which fences off the former holder on any node and under any leader.
  */
 @Tag("slow")
 @Tag("seeded")
@@ -70,7 +69,7 @@ class LockFencingTest {
       assertThat(acquire(2)).as("the lock is held").isNegative();
       assertThat(write(first, "first, in time")).isTrue();
 
-      // The holder pauses; its lease runs out, also across a change of leader; another takes over.
+      // The holder pauses. Its lease expires after a failover, and another client gets the lock.
       crashLeader();
       submit(KvCommand.leaseExpire(cluster.node(leader()).view().term(), 1));
       long second = acquire(2);
@@ -80,12 +79,14 @@ class LockFencingTest {
       // The first holder wakes up and believes that it holds the lock.
       assertThat(write(first, "first, too late")).isFalse();
       assertThat(read("data")).isEqualTo("second");
-      // Without the comparison nothing stops it: this is why there is a revision to fence with.
+      // Without the comparison, the former holder's write succeeds.
       submit(Commands.putCommand("data", "first, unfenced", 0));
       assertThat(read("data")).isEqualTo("first, unfenced");
     }
 
-    /** Takes the lock under a lease; the create revision, or -1 when it is held. */
+    /**
+     * Acquires the lock under a lease. Returns its create revision, or -1 if it is already held.
+     */
     private long acquire(long lease) {
       TxnRequest take =
           TxnRequest.newBuilder()
@@ -96,7 +97,7 @@ class LockFencingTest {
       return succeeded(result) ? result.revision() : -1;
     }
 
-    /** Writes if the lock is still the one that was taken at {@code revision}. */
+    /** Writes only if the lock's create revision is still {@code revision}. */
     private boolean write(long revision, String value) {
       TxnRequest fenced =
           TxnRequest.newBuilder()

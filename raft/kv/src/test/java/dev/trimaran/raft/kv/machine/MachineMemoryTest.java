@@ -188,7 +188,7 @@ class MachineMemoryTest {
   }
 
   @Test
-  void theKeysThatTheCompactedRevisionDeletedMakeRoomForNewData() {
+  void compactionFreesKeysDeletedAtTheCompactedRevision() {
     String large = "x".repeat(100_000);
     for (int i = 0; i < 80; i++) {
       apply(Commands.putCommand(i + large, "", 0));

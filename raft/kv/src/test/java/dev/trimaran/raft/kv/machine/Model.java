@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** The store as naively as can be: the whole key space again for every revision. */
+/** A naive model of the store, which copies the whole key space for every revision. */
 final class Model {
 
   private final NavigableMap<Long, NavigableMap<String, KeyValue>> states = new TreeMap<>();
@@ -27,7 +27,7 @@ final class Model {
     end();
   }
 
-  /** Deletes {@code [from, to)}; returns how many there were. */
+  /** Deletes {@code [from, to)}, and returns the number of deleted keys. */
   int delete(String from, String to) {
     List<String> victims = new ArrayList<>(now.subMap(from, to).keySet());
     if (!victims.isEmpty()) {

@@ -20,7 +20,7 @@ import java.util.concurrent.FutureTask;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** A node is given a later state whole, while a watch has not heard all of the earlier one. */
+/** A node restores a newer snapshot while a watch is still catching up on earlier events. */
 class WatchRestoreTest {
 
   private static final int BEFORE = 100;
