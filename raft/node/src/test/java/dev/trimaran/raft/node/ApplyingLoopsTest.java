@@ -26,15 +26,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A node without peers applies on two loops, the driver's and the applier's, and runs its clients'
- * callbacks there. Neither loop waits for the other, and nothing is left lying because of that.
+ * A node without peers applies entries and runs client callbacks on two loops: the driver and the
+ * applier. Neither loop may block on the other, and deferred work must still be done.
  */
 class ApplyingLoopsTest {
 
   private static final NodeId ONE = new NodeId(1);
   private static final RaftNodeConfig CONFIG = RaftNodeConfig.of(ONE, 7, Set.of(ONE));
 
-  /** The applier's loop, which polls when it was woken and the test says so, and never else. */
+  /** The applier's loop. It polls only when the test runs it, and only if it has been woken. */
   private static final class ByHand implements Loops.Loop {
 
     private final Poller poller;
@@ -63,7 +63,7 @@ class ApplyingLoopsTest {
   private final Simulation simulation = new Simulation(21);
   private final CompletableFuture<ByHand> applier = new CompletableFuture<>();
 
-  /** All but the applier is driven by the simulation. */
+  /** Starts a node. The simulation drives all of its loops except the applier. */
   private RaftNode start() throws IOException {
     World world = simulation.world(ONE);
     Loops loops =
@@ -144,7 +144,7 @@ class ApplyingLoopsTest {
       CompletableFuture<Void> closed =
           node.propose("x".getBytes(UTF_8))
               .thenAccept(result -> {
-                node.takeSnapshot(); // the applier's loop wants to work
+                node.takeSnapshot(); // queues work for the applier's loop
                 node.close();
               });
       closed.get(40, TimeUnit.SECONDS);

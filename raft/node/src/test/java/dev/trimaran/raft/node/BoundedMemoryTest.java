@@ -65,7 +65,8 @@ class BoundedMemoryTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void aKeptLogKeepsTheOrderOfProposalsThatWaitForRoom(boolean isAtLeader) throws IOException {
+  void anUncompactedLogPreservesProposalOrderUnderBackpressure(boolean isAtLeader)
+      throws IOException {
     cluster.config = cluster.config.withRetention(Retention.KEEP);
     NodeId leader = startAll(WORK_BYTES);
     NodeId origin = isAtLeader ? leader : cluster.other(leader);

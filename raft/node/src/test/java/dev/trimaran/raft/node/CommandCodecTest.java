@@ -25,7 +25,7 @@ class CommandCodecTest {
         machine.apply(new Entry(machine.index() + 1, 1, EntryKind.COMMAND, data));
   }
 
-  /** Other nodes apply it: one that passed it over would have another state from then on. */
+  /** Other nodes apply the command, so a node that skipped it would diverge from them. */
   @Test
   void aCommandOfANewerReleaseStopsTheNode() {
     byte[] command = CommandCodec.encode(7, 1, 1, new byte[3]);

@@ -22,8 +22,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Every file of a node that was stopped cleanly is damaged in every way. The node either has all
- * that it acknowledged, or refuses to start, names the file and advises nothing that loses data.
+ * Applies each kind of corruption to each file of a cleanly stopped node. The node must either
+ * recover all acknowledged writes, or fail to start with an error that names the file and suggests
+ * no action that loses data.
  */
 class DamagedFilesTest {
 
@@ -102,7 +103,7 @@ class DamagedFilesTest {
     return all;
   }
 
-  /** Starts node 1 over the files; returns why it refuses, null when it has all data. */
+  /** Starts node 1 on the files. Returns its startup error, or null if it recovers all data. */
   private static @Nullable String start(SimulatedCluster cluster, Map<String, byte[]> files) {
     cluster.simulation.disk(ONE).restore(files);
     try {
@@ -171,7 +172,7 @@ class DamagedFilesTest {
     assertThat(refusals(3, retention, damages)).isEmpty();
   }
 
-  /** Puts another version into a file, and the checksum that fits. */
+  /** Changes a file's format version, and updates the checksum to match. */
   private static byte[] ofVersion(byte[] file, int version, int bytes, int crcAt) {
     ByteBuffer changed = ByteBuffer.wrap(file.clone()).putInt(8, version);
     boolean inside = crcAt < bytes;

@@ -93,7 +93,7 @@ class EmbeddingTest {
   }
 
   @Test
-  void groupsThatCannotTakeTheNetworkLeaveNoLoopRunning() {
+  void openingGroupsOnANetworkInUseFailsWithoutLeakingALoop() {
     World world = new Simulation(1).world(ONE);
     var unused = RaftGroups.open(world, ChronoUnit.FOREVER.getDuration());
     AtomicInteger running = new AtomicInteger();

@@ -96,7 +96,7 @@ class ExactlyOncePropertyTest {
               .disk(victim)
               .settings(DiskSettings.HEALTHY.slower(1 + random.nextInt(200)));
       default -> {
-        // nothing, most of the time
+        // most steps inject no fault
       }
     }
   }

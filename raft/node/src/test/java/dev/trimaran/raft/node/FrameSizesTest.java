@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A network refuses frames that are too large: a node must not make them, whatever it is given. */
+/** The network rejects oversized frames, so a node must not create them for any input. */
 @Tag("slow")
 class FrameSizesTest {
 

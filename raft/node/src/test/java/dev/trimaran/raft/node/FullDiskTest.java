@@ -70,7 +70,7 @@ class FullDiskTest {
     assertThat(cluster.node(ONE).isDiskFull()).isFalse();
   }
 
-  /** A leader without room hands over to one that has some. */
+  /** A leader with a full disk transfers leadership to a node that has free space. */
   @Test
   void theClusterAcceptsWritesWhenTheLeadersDiskIsFull() {
     SimulatedCluster cluster = new SimulatedCluster(7, 3);
@@ -88,7 +88,7 @@ class FullDiskTest {
     assertThat(cluster.commands(leader)).hasSize(200);
   }
 
-  /** The others had no room either when they were asked first. */
+  /** At the first attempt, the disks of the other nodes are full too. */
   @Test
   void aLeaderWithAFullDiskRetriesTheLeadershipTransfer() {
     SimulatedCluster cluster = new SimulatedCluster(7, 3);
@@ -153,7 +153,7 @@ class FullDiskTest {
     cluster.put(ONE, "after");
   }
 
-  /** Without its directory's number on the disk it would be a stranger after a restart. */
+  /** Unless the node persists its storage ID, its peers will not recognize it after a restart. */
   @Test
   void aNodeFirstStartedOnANearlyFullDiskIsAcceptedAfterARestart() {
     SimulatedCluster cluster = cluster(3);

@@ -127,7 +127,7 @@ class HealingTest {
   }
 
   @Test
-  void aKeptLogKeepsItsSoundPrefixAndTheCheckpointWithinIt() {
+  void healingAnUncompactedLogKeepsItsIntactPrefixAndCheckpoint() {
     start(3, Retention.KEEP);
     write(14);
     long within = await(cluster.node(ONE).takeSnapshot());
@@ -183,7 +183,7 @@ class HealingTest {
   }
 
   @Test
-  void damageThatOnlyAReplayReadsIsHealedToo() {
+  void healsCorruptionThatIsFoundOnlyDuringAReplay() {
     start(3, Retention.KEEP);
     write(30);
     await(cluster.node(ONE).takeSnapshot());
@@ -257,7 +257,7 @@ class HealingTest {
 
   @ParameterizedTest
   @EnumSource(Retention.class)
-  void aCrashAtAnyStepLeavesNoShortenedLogThatVotes(Retention retention) {
+  void aCrashDuringHealingNeverLetsANodeVoteWithATruncatedLog(Retention retention) {
     assertThat(stepsAfterWhichACommittedEntryIsLost(retention)).isEmpty();
   }
 
@@ -269,8 +269,8 @@ class HealingTest {
 
   /**
    * Only the leader and the damaged node have the last entries. The damaged node loses power during
-   * its repair, and then meets the third node alone. A leader among those two would lack the
-   * entries.
+   * its repair, and can then reach only the third node. If those two elected a leader, the entries
+   * would be lost.
    */
   private List<Integer> stepsAfterWhichACommittedEntryIsLost(Retention retention) {
     List<Integer> unsafe = new ArrayList<>();
@@ -302,7 +302,10 @@ class HealingTest {
     }
   }
 
-  /** Starts a node and cuts its power when it waits for its disk for the given time, or later. */
+  /**
+   * Starts a node, and crashes it at blocking disk operation number {@code step}. If startup
+   * finishes first, crashes the node afterward and returns false.
+   */
   private boolean crashesWhileStarting(NodeId id, int step) {
     World world = cluster.simulation.world(id);
     int[] waits = {0};

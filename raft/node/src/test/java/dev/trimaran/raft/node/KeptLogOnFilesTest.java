@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A log that is kept, on real files and sockets, with real threads. */
+/** Tests an uncompacted log with real files, sockets and threads. */
 @Tag("slow")
 class KeptLogOnFilesTest {
 
@@ -163,7 +163,7 @@ class KeptLogOnFilesTest {
   }
 
   @Test
-  void aFollowerThatIsFarBehindIsFedFromTheLeadersDisk() throws Exception {
+  void aLaggingFollowerCatchesUpFromTheLeadersDisk() throws Exception {
     NodeId low = new NodeId(1);
     NodeId high = new NodeId(2);
     NodeId late = new NodeId(3);

@@ -9,10 +9,10 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/** A machine that keeps every command it applied, in order: shows loss, repetition, reordering. */
+/** Records every applied command in order, to reveal lost, duplicated or reordered commands. */
 final class ListMachine implements StateMachine {
 
-  /** Which place the command took, from 1. */
+  /** The command's position in the list, starting at 1. */
   record Place(int place) implements Result {
     @Override
     public byte[] encode() {

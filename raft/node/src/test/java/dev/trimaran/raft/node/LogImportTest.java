@@ -59,7 +59,7 @@ class LogImportTest {
     return command;
   }
 
-  /** What another cluster has written, and what became of it. */
+  /** Runs the commands on {@code machine} in the source cluster, and returns that cluster's log. */
   private List<Entry> written(DigestMachine machine) throws IOException {
     RaftNode node = start(config(OLD, 7, Set.of(OLD)), machine);
     for (int i = 0; i < COMMANDS; i++) {
@@ -96,7 +96,7 @@ class LogImportTest {
   void aNewClusterContinuesFromAnImportedLog() throws IOException {
     DigestMachine old = new DigestMachine();
     List<Entry> entries = new ArrayList<>(written(old));
-    // The old cluster's members are not the new one's.
+    // The new cluster must not adopt the old cluster's members.
     byte[] members = ConfigurationCodec.encode(Configuration.of(Set.of(OLD)));
     Entry last = entries.getLast();
     entries.add(new Entry(last.index() + 1, last.term(), EntryKind.CONFIGURATION, members));

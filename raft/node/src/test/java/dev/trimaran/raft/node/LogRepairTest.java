@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Bits that change at rest, in full segments of a log that is kept. */
+/** Tests the repair of bit rot in the full segments of an uncompacted log. */
 class LogRepairTest {
 
   private static final int COMMANDS = 600;
@@ -54,7 +54,7 @@ class LogRepairTest {
     assertThat(damaged(cluster, id, model)).as("damaged entries after a minute").isZero();
   }
 
-  /** Entries that cannot be read; the others are as the model has them. */
+  /** Counts the unreadable entries, and asserts that all other entries match the model. */
   private static long damaged(SimulatedCluster cluster, NodeId id, List<Entry> model) {
     long damaged = 0;
     for (Entry entry : model) {

@@ -58,7 +58,7 @@ class OlderCopyTest {
     cluster.simulation.disk(id).restore(copy);
   }
 
-  /** Then it is a member as any other: two of three, one of them the restored, make progress. */
+  /** Asserts that the restored node counts toward a quorum: a write succeeds with a peer down. */
   private static void counts(SimulatedCluster cluster, NodeId restored) {
     cluster.awaitSame();
     cluster.simulation.run(Duration.ofSeconds(2));
@@ -153,7 +153,7 @@ class OlderCopyTest {
         });
   }
 
-  /** Copies of any age, again and again, while leaders change and others are down for a while. */
+  /** Repeatedly restores backups of any age, during leader changes and outages of other nodes. */
   @ParameterizedTest
   @EnumSource(Retention.class)
   void restoringANodeAtAnyTimeLosesNoWrites(Retention retention) {
@@ -185,7 +185,7 @@ class OlderCopyTest {
         });
   }
 
-  /** Since the copy another node has got a new directory, and is none of its own to the copy. */
+  /** A peer's storage ID has changed since the backup, so the backup's record of it is stale. */
   @ParameterizedTest
   @EnumSource(Retention.class)
   void aRestoredNodeDoesNotRejectPeersBasedOnStaleRecords(Retention retention) {
@@ -232,7 +232,7 @@ class OlderCopyTest {
         });
   }
 
-  /** The copy was taken while the node came back from an older one, and one voter was down. */
+  /** The backup was taken while the node recovered from an older backup and one voter was down. */
   @ParameterizedTest
   @EnumSource(Retention.class)
   void theSameBackupCanBeRestoredTwice(Retention retention) {

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;
 
-/** Starts nodes in which known bugs are switched on, which no configuration can do. */
+/** Starts nodes with planted bugs, which cannot be enabled through configuration. */
 public final class PlantedNode {
 
   private PlantedNode() {}
@@ -16,7 +16,7 @@ public final class PlantedNode {
     return RaftGroups.open(world, interval, bugs);
   }
 
-  /** As {@link RaftNode#start}; the factory sees to the bugs of the core. */
+  /** Like {@link RaftNode#start}. The factory is responsible for planting bugs in the core. */
   public static RaftNode start(
       World world,
       RaftNodeConfig config,

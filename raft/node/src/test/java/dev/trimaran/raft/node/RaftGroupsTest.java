@@ -24,7 +24,7 @@ class RaftGroupsTest {
   private static final Set<NodeId> NODES = Set.of(new NodeId(1), new NodeId(2), new NodeId(3));
   private static final Duration IDLE = Duration.ofSeconds(4);
 
-  /** Between heartbeats, see {@link RaftNodeConfig#of}. */
+  /** The number of heartbeat intervals in {@link #IDLE}; see {@link RaftNodeConfig#of}. */
   private static final long INTERVALS = IDLE.toMillis() / 100;
 
   /** A heartbeat and its answer for each of three pairs. */

@@ -151,7 +151,7 @@ class RecoveryTest {
   }
 
   @Test
-  void aLearnerCanBeTheSurvivorAndItsSuccessorToo() throws IOException {
+  void aGroupCanBeRecoveredFromALearnerTwiceInARow() throws IOException {
     SimulatedCluster group = founded(1, Retention.KEEP);
     for (int survivor = 2; survivor <= 3; survivor++) {
       group.addLearners(survivor);

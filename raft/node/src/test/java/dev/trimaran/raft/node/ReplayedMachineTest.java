@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** A machine that cannot use its snapshot is given the log again, if there is one. */
+/** A state machine that cannot use its snapshot is rebuilt from the log, if the log is complete. */
 class ReplayedMachineTest {
 
   private static final NodeId ID = new NodeId(1);
@@ -68,7 +68,7 @@ class ReplayedMachineTest {
   }
 
   @Test
-  void aKeptLogIsAppliedFromItsFirstEntry() throws IOException {
+  void anUncompactedLogIsReplayedFromItsFirstEntry() throws IOException {
     long digest = write(Retention.KEEP);
     Forgetful machine = new Forgetful();
     RaftNode node = RaftNode.start(simulation.world(ID), config(Retention.KEEP), machine);

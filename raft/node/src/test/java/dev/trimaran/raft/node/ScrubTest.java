@@ -149,7 +149,7 @@ class ScrubTest {
   }
 
   @Test
-  void passesFollowTheScheduleAndTheThrottle() {
+  void scrubbingFollowsItsScheduleAndRateLimit() {
     start(1, Retention.KEEP);
     healing().schedule(new ScrubPolicy(Duration.ofSeconds(48), 50_000));
     cluster.simulation.run(Duration.ofMillis(1900));

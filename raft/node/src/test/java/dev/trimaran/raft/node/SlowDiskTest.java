@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** The disk of one node stands still for seconds, as those do that are shared or dying. */
+/** One node's disk stalls for several seconds, as shared or failing disks do. */
 class SlowDiskTest {
 
   private static final long STILL = 6_000_000_000L;
@@ -47,7 +47,7 @@ class SlowDiskTest {
     cluster.await(write::isDone);
   }
 
-  /** Others commit without it, and it keeps all that in memory. */
+  /** The followers commit without the leader's disk, so unsynced entries pile up in its memory. */
   @Test
   void aLeaderWithASlowDiskBoundsItsUnsyncedEntries() {
     RaftLimits usual = RaftLimits.DEFAULT;

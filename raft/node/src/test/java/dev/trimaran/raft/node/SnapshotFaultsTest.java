@@ -34,7 +34,7 @@ class SnapshotFaultsTest {
     }
   }
 
-  /** The answer to a call for a snapshot may be the one that is being installed. */
+  /** A snapshot request may be satisfied by the snapshot that is being installed. */
   @Test
   void aSnapshotCanBeRequestedWhileAnotherIsBeingInstalled() {
     cluster.simulation.network().isolate(behind);
@@ -49,7 +49,7 @@ class SnapshotFaultsTest {
     cluster.awaitSame();
   }
 
-  /** The leader notices before its followers do, and takes another. */
+  /** The leader detects the corruption before its followers do, and takes a new snapshot. */
   @Test
   void doesNotSendASnapshotWithAFlippedBit() {
     spoil(false);

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Start-up errors name the right file, and their advice leads where it says. */
+/** Startup errors name the right file, and following their advice has the stated result. */
 class StartupAdviceTest {
 
   private static final NodeId ONE = new NodeId(1);

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The planted bugs of the node are found by the simulations that the sound node passes. */
+/** Simulations that pass on the correct node must detect each planted storage bug. */
 @Tag("slow")
 class StorageBugsTest {
 

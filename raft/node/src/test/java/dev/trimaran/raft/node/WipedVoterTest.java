@@ -71,7 +71,7 @@ class WipedVoterTest {
     wipe(cluster, wiped);
   }
 
-  /** It loses its directory and rejoins, of which {@code down} hears nothing. */
+  /** Wipes a voter and lets it rejoin without the knowledge of {@code down}. */
   private static RunningNode rejoinWithout(
       SimulatedCluster cluster, NodeId leader, NodeId wiped, NodeId down) {
     cluster.put(leader, "before");
@@ -123,7 +123,7 @@ class WipedVoterTest {
           wipeWhatItHasAlone(cluster, leader, wiped, behind);
           cluster.crash(leader);
 
-          // Alone with the one that is behind, it must not make a leader that lacks entries.
+          // The rejoining node must not help elect the lagging node, which lacks entries.
           cluster.start(behind);
           cluster.start(wiped, true);
           cluster.simulation.run(Duration.ofSeconds(20));
@@ -135,13 +135,13 @@ class WipedVoterTest {
           cluster.awaitSame();
           assertThat(cluster.commands(wiped)).contains("two4", "after").hasSize(26);
 
-          // Now it counts again: two of three, one of them the rejoined, make progress.
+          // The rejoined node counts toward a quorum again, so writes succeed with a peer down.
           cluster.simulation.run(Duration.ofSeconds(2));
           cluster.crash(cluster.other(wiped));
           cluster.put(wiped, "with the rejoined");
           assertThat(cluster.commands(wiped)).contains("two4", "with the rejoined");
 
-          // And it stays a member after a restart, with or without the option.
+          // It remains a member after a restart, with or without the rejoin option.
           cluster.crash(wiped);
           cluster.start(wiped);
           cluster.put(wiped, "again");
@@ -192,7 +192,7 @@ class WipedVoterTest {
         });
   }
 
-  /** Asks all peers again and again, as servers do where each is reached. */
+  /** Sends repeated requests to all peers, as servers do to discover each other's addresses. */
   private static void ask(SimulatedCluster cluster, RunningNode node, Duration every) {
     for (int i = 0; i < 50; i++) {
       for (NodeId peer : cluster.ids) {
@@ -211,7 +211,7 @@ class WipedVoterTest {
         (cluster, leader, wiped, third) -> {
           cluster.put(leader, "before");
           wipe(cluster, wiped);
-          // Its first greetings are lost: the connections are not there yet.
+          // The node's first handshake messages are lost, as if it were not connected yet.
           for (NodeId peer : cluster.ids) {
             cluster.simulation.network().cutOneWay(wiped, peer);
           }
@@ -262,8 +262,8 @@ class WipedVoterTest {
   }
 
   /**
-   * The others must not learn of a directory whose number a crash can still take. Each sync takes a
-   * second, and the power fails half a second after the member file has got the given name.
+   * Peers must not learn a storage ID before it is durable. Each fsync takes a second, and the
+   * power fails half a second after the member file appears under the given name.
    */
   @ParameterizedTest
   @CsvSource({
@@ -301,7 +301,7 @@ class WipedVoterTest {
         });
   }
 
-  /** As a group that an earlier release began while all nodes had the option to rejoin. */
+  /** Simulates a group that an earlier release created with the rejoin option on every node. */
   @ParameterizedTest
   @EnumSource(Retention.class)
   void reportsHowToRecoverWhenTooManyVotersRejoin(Retention retention) {

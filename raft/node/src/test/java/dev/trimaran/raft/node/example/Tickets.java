@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.List;
 
-/** Hands out tickets, each number once: a command takes the next one. */
+/** Issues unique ticket numbers. Each command takes the next number. */
 class Tickets implements StateMachine {
 
   record Ticket(long number) implements Result {
@@ -20,7 +20,7 @@ class Tickets implements StateMachine {
 
   private volatile long last;
 
-  /** The ticket that was taken last; for any thread. */
+  /** Returns the last ticket issued. Safe to call from any thread. */
   long last() {
     return last;
   }

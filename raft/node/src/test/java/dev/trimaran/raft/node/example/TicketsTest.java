@@ -104,7 +104,7 @@ class TicketsTest {
         && last.stream().allMatch(number -> taken.stream().allMatch(one -> one <= number));
   }
 
-  /** A mistake that is easily made. */
+  /** Has a common bug: it does not restore its state from a snapshot. */
   private static final class ForgetfulTickets extends Tickets {
     @Override
     public void restore(InputStream snapshot) {}
@@ -112,7 +112,7 @@ class TicketsTest {
 
   @Test
   @Tag("slow")
-  void aSnapshotThatIsNotReadBackIsFound() {
+  void detectsAStateMachineThatDoesNotRestoreItsSnapshot() {
     assertThatThrownBy(
             () -> {
               for (long seed = 1; seed <= 20; seed++) {
@@ -148,7 +148,7 @@ class TicketsTest {
   }
 
   @Test
-  void thePageShowsThisCode() throws IOException {
+  void theManualMatchesTheExampleCode() throws IOException {
     String code =
         Stream.of(
                 "Tickets",

@@ -68,7 +68,7 @@ class MemberChangesTest {
 
   @Test
   @Tag("slow")
-  void aReplacementWithoutARoleWaitsAndSaysWhy() {
+  void aReplacementWaitsForAMissingRoleAndReportsIt() {
     var cluster = started(3);
     cluster.get(cluster.on(1).replace(id(2), newMember(4)));
     cluster.start(id(4), Set.of(1L), cluster.founders);

@@ -32,7 +32,7 @@ class MemberListSeedsTest {
   @Tag("slow")
   @Tag("seeded")
   @Tag("soak")
-  void everyGroupEqualsTheListAfterTheFaults() {
+  void everyGroupConvergesToTheMemberListAfterFaults() {
     SeedRunner.run(
         Seeds.first(), Seeds.count(Soak.size(3, 10)), simulation -> new Run(simulation).play());
   }

@@ -74,7 +74,7 @@ final class SimulatedMembers {
                 .toList());
   }
 
-  /** Returns a running cluster in which every founder has reported. */
+  /** Returns a running cluster in which every founder has reported its release. */
   static SimulatedMembers started(Simulation simulation, int size, PlantedBug... bugs) {
     var cluster = new SimulatedMembers(simulation, size, bugs);
     cluster.founders.voters().forEach(cluster::start);

@@ -67,7 +67,9 @@ public final class MemoryDisk implements Disk {
     return operations;
   }
 
-  /** The power goes out before the operation of this number: it and all later ones never happen. */
+  /**
+   * Simulates a power failure: the operation with this number and all later ones have no effect.
+   */
   public void dieAt(int operation) {
     failAt = operation;
   }
@@ -80,12 +82,12 @@ public final class MemoryDisk implements Disk {
     writesFail = true;
   }
 
-  /** Whether writes find no room, though there seemed to be some. */
+  /** Sets whether writes fail for lack of space, even though free space is reported. */
   public void full(boolean full) {
     this.full = full;
   }
 
-  /** Runs before each operation that is done. */
+  /** Sets an action to run before each operation. */
   public void beforeEach(Runnable action) {
     hook = action;
   }

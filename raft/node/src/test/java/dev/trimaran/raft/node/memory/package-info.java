@@ -1,4 +1,4 @@
-/** Disks in memory for tests of files, byte by byte. */
+/** In-memory disks, whose files tests can inspect and modify byte by byte. */
 @NullMarked
 package dev.trimaran.raft.node.memory;
 

@@ -25,8 +25,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Known bugs, switched on one by one: the suite must find each, from several starts, and be silent
- * about the sound code on the very same seeds. A soak run hunts from more starts.
+ * Enables the planted bugs one at a time. The simulation must find each bug from every starting
+ * seed, and the same seeds must pass without the bug. A soak run uses more starting seeds.
  */
 @Tag("soak")
 @Tag("slow")
@@ -36,7 +36,7 @@ class BugHuntTest {
   private static final int BUDGET = 200;
   private static final Duration SAFETY = Duration.ofSeconds(15);
 
-  /** How a bug is hunted. */
+  /** The faults and options with which to search for a bug. */
   private record Hunt(Set<Fault> faults, UnaryOperator<Options> conditions) {
 
     static Hunt with(Fault first, Fault... rest) {
@@ -152,7 +152,7 @@ class BugHuntTest {
     return options.withClients(3, 1, Duration.ofMillis(10));
   }
 
-  @SuppressWarnings("SystemOut") // the table of the build log
+  @SuppressWarnings("SystemOut") // prints a table to the build log
   private static void report(PlantedBug bug, List<Catch> catches, List<Integer> tries) {
     List<Integer> seeds = tries.stream().sorted().toList();
     Set<String> detectors = new TreeSet<>();

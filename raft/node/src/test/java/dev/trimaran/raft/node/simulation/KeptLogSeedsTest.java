@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Clusters under faults whose log is never compacted: beside all that {@link ClusterSeedsTest}
- * demands, every node ends with the same whole log, from its first entry on, as it is on its disk.
+ * Runs clusters with uncompacted logs under faults. In addition to the checks of {@link
+ * ClusterSeedsTest}, all nodes must end with the same complete log on disk.
  */
 class KeptLogSeedsTest {
 

@@ -20,9 +20,9 @@ import java.util.function.Function;
 final class SeedSweep {
 
   /**
-   * What came of it.
+   * The result of a sweep.
    *
-   * @param virtualNanos virtual time of all runs, repetitions included
+   * @param virtualNanos virtual time of all runs, including repetitions
    * @param bySeed the coverage of each seed
    */
   record Report(long virtualNanos, long wallNanos, SortedMap<Long, Coverage> bySeed) {
@@ -35,8 +35,8 @@ final class SeedSweep {
     }
 
     /**
-     * A small set of the seeds in which {@code times} seeds reach each coverage point, as far as
-     * this run had that many. Chosen greedily.
+     * Greedily selects a small set of seeds in which {@code times} seeds reach each coverage point,
+     * or as many as the sweep found.
      */
     SortedSet<Long> covering(int times) {
       List<CoveragePoint> missing = new ArrayList<>();

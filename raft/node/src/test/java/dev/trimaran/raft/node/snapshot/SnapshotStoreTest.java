@@ -237,7 +237,7 @@ class SnapshotStoreTest {
     assertThat(content(follower.disk)).isEqualTo("30: first second third");
   }
 
-  /** There was room when it was looked for, and others took it. */
+  /** The disk fills up after the check for free space has passed. */
   @Test
   void writesAChunkOnceDiskSpaceIsAvailable() throws IOException {
     Fixture leader = new Fixture(new MemoryDisk());
@@ -294,7 +294,7 @@ class SnapshotStoreTest {
   }
 
   @Test
-  void anOlderSnapshotNeverFollowsALaterOne() throws IOException {
+  void anOlderSnapshotDoesNotReplaceANewerSnapshot() throws IOException {
     Fixture fixture = new Fixture(new MemoryDisk());
     fixture.take(30);
     fixture.take(20);

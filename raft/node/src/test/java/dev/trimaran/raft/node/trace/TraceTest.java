@@ -40,7 +40,7 @@ class TraceTest {
     return new Trace(core, Restored.NOTHING, source, lines::add);
   }
 
-  /** With a disk that is always done. */
+  /** Processes one input, and completes its disk writes immediately. */
   private static void step(Trace trace, Input input) {
     for (Effect effect : trace.step(input)) {
       if (effect instanceof Effect.Persist persist) {
@@ -83,7 +83,7 @@ class TraceTest {
   }
 
   @Test
-  void aBusyFollowerRecordsFewTimersButTheOneThatExpires() {
+  void throttlesTimerEventsButRecordsTheTimerThatExpires() {
     Trace trace = trace(2);
     for (int i = 0; i < 95; i++) {
       step(trace, append(1, i, Math.min(i, 1), 1));

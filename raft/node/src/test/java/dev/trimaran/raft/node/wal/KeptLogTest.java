@@ -105,7 +105,7 @@ class KeptLogTest {
             if (random.nextInt(60) == 0) {
               requireSame(log, 1);
               if (random.nextInt(3) == 0) {
-                log.disk.bytes(Layout.indexPath(1), new byte[200]); // as good as missing
+                log.disk.bytes(Layout.indexPath(1), new byte[200]); // equivalent to a missing index
               }
               log = LogFixture.keeping(log.disk, 1 + random.nextInt((int) (long) model.lastKey()));
             }

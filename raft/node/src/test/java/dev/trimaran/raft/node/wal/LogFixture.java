@@ -58,7 +58,7 @@ final class LogFixture implements Wal.Listener {
     return new LogFixture(disk, SMALL);
   }
 
-  /** A log that is kept, of which all from {@code from} on is read. */
+  /** Opens an uncompacted log, and recovers the entries starting at index {@code from}. */
   static LogFixture keeping(MemoryDisk disk, long from) throws IOException {
     return new LogFixture(disk, SMALL, Recovery.readKept(disk, IDENTITY, from));
   }
@@ -73,7 +73,7 @@ final class LogFixture implements Wal.Listener {
     return new Entry(index, term, EntryKind.COMMAND, data);
   }
 
-  /** Appends, flushes and lets the loop run: one batch. */
+  /** Writes one batch: appends, flushes and runs the loop. */
   void batch(@Nullable HardState state, Entry... entries) {
     wal.append(++sequence, state, List.of(entries));
     flush();
@@ -94,7 +94,7 @@ final class LogFixture implements Wal.Listener {
     }
   }
 
-  /** How far the bytes of the first segment go. */
+  /** Returns the length of a segment without its trailing zeros. */
   static int end(MemoryDisk disk, long segment) {
     byte[] bytes = disk.bytes(Layout.path(segment));
     int end = bytes.length;

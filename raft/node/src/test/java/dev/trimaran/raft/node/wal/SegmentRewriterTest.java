@@ -107,7 +107,7 @@ class SegmentRewriterTest {
     return new Entry(entry.index(), entry.term(), entry.kind(), data);
   }
 
-  /** Of two entries one loses its data. */
+  /** Replaces the data of every second entry with three zero bytes. */
   private static Entry halved(Entry entry) {
     return entry.index() % 2 == 0 ? with(entry, new byte[3]) : entry;
   }
@@ -175,7 +175,7 @@ class SegmentRewriterTest {
     assertThat(fixture.rewrite(2, entry -> entry)).isEqualTo(before.length);
     assertThat(fixture.log.disk.bytes(Layout.path(2))).isSameAs(before);
     assertThat(fixture.log.disk.paths()).noneMatch(path -> path.endsWith(".tmp"));
-    fixture.rewrite(2, SegmentRewriterTest::halved); // and the next one may begin
+    fixture.rewrite(2, SegmentRewriterTest::halved); // another rewrite can start
     fixture.requireSame();
   }
 
@@ -185,10 +185,10 @@ class SegmentRewriterTest {
     fixture.log.batch(STATE, LogFixture.entry(1, 1, 10));
     model.put(1L, LogFixture.entry(1, 1, 10));
     fixture.write(40, 1, 1000);
-    fixture.put(LogFixture.entry(30, 2, 900)); // in the same segment
+    fixture.put(LogFixture.entry(30, 2, 900)); // truncates within the current segment
     fixture.write(90, 2, 1000);
     long cut = fixture.segment(1).last() - 3;
-    fixture.put(LogFixture.entry(cut, 3, 700)); // from the next segment but one
+    fixture.put(LogFixture.entry(cut, 3, 700)); // truncates two segments back
     fixture.write(200, 3, 1000);
     fixture.requireSame();
     for (SegmentRewriter.FullSegmentInfo segment : fixture.rewriter.segments(Long.MAX_VALUE)) {
@@ -300,12 +300,12 @@ class SegmentRewriterTest {
           .isInstanceOf(DamagedFileException.class);
       MemoryDisk stale = disk.copy();
       stale.bytes(Layout.indexPath(3), oldIndex.clone());
-      open(stale, from).requireSame(); // made again from the segment
+      open(stale, from).requireSame(); // the index is rebuilt from the segment
       MemoryDisk noIndex = disk.copy();
       noIndex.bytes(Layout.indexPath(3), new byte[0]);
       open(noIndex, from).requireSame();
     }
-    MemoryDisk back = disk.copy(); // the old file of the same place is as good
+    MemoryDisk back = disk.copy(); // the segment from before the rewrite is also valid
     back.bytes(Layout.path(3), old);
     assertThat(open(back, 1).log.recovered.entries()).hasSize(600);
   }
@@ -382,7 +382,7 @@ class SegmentRewriterTest {
     int steps = disk.operations().size() - before;
     assertThat(steps).isGreaterThan(7);
     model.clear();
-    long600(); // the model as it was
+    long600(); // rebuilds the original model
     for (int step = 0; step < steps; step++) {
       Fixture dying = open(twin.copy(), 600);
       dying.log.disk.dieAt(dying.log.disk.operations().size() + step);

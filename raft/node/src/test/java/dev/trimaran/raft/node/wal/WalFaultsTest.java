@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** The log on a disk that fails, or loses its power at the worst moment. */
+/** Tests the log under disk errors and power failures. */
 class WalFaultsTest {
 
   @Test

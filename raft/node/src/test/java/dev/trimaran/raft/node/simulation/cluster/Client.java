@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
-/** One client process: one operation at a time, against any node, given up after a while. */
+/** A client process that sends one operation at a time to any node, with a timeout. */
 public final class Client {
 
   private final Cluster cluster;
@@ -93,7 +93,7 @@ public final class Client {
     return new Command.Delete(key);
   }
 
-  /** One call; the first of answer, refusal and impatience ends it. */
+  /** One call, which completes with a response, an error or a timeout, whichever comes first. */
   private final class Call {
 
     private final long id;

@@ -44,24 +44,24 @@ public final class Clients {
     clients.forEach(Client::stop);
   }
 
-  /** A number for a command, that no other has. */
+  /** Returns a unique command number. */
   public long nextNumber() {
     return ++numbers;
   }
 
-  /** Proposes a command under a number of its own, as operation {@code id} of the history. */
+  /** Proposes a command with a unique number, as operation {@code id} of the history. */
   public CompletableFuture<Answer> propose(Member member, long id, long number, Command command) {
     outcomeResolver.proposed(id, number);
     return member.propose(number, command);
   }
 
-  /** Writes through one node until it is done; other outcomes are tried again. */
+  /** Writes through one node, and retries until the write succeeds. */
   public void put(Member member, String key, Duration limit) {
     Command command = new Command.Put(key, "w" + nextNumber());
     patiently(member, command, "progress of a write through " + member.id(), limit);
   }
 
-  /** Writes through all of these at once, until one of them is done. */
+  /** Writes through all given nodes concurrently, until one write succeeds. */
   public void putThroughAny(List<Member> members, String key, Duration limit) {
     CompletableFuture<Answer> done = new CompletableFuture<>();
     members.forEach(member -> persist(member, key, done));
@@ -92,7 +92,7 @@ public final class Clients {
     });
   }
 
-  /** Reads through one node until it is answered. */
+  /** Reads through one node, and retries until the read succeeds. */
   public Answer get(Member member, String key, Duration limit) {
     String what = "answer to a read through " + member.id();
     return patiently(member, new Command.Get(key), what, limit);
@@ -121,7 +121,7 @@ public final class Clients {
     return Duration.ofNanos(Math.max(0, deadline - cluster.simulation().nowNanos()));
   }
 
-  /** Reads every key through every node that is up, then judges the whole history. */
+  /** Reads every key through every running node, then checks the history for linearizability. */
   public void requireLinearizable(Duration limit) {
     for (int key = 0; key < cluster.options().keys(); key++) {
       for (Member member : List.copyOf(cluster.members())) {

@@ -128,22 +128,22 @@ public final class Cluster {
     return outcomeResolver;
   }
 
-  /** All nodes, in order of their ids. */
+  /** Returns all nodes, ordered by ID. */
   public List<Member> members() {
     return members;
   }
 
-  /** The node of this number, from 1. */
+  /** Returns the node with the given number, starting at 1. */
   public Member member(int number) {
     return members.get(number - 1);
   }
 
-  /** Starts all that are down. */
+  /** Starts all nodes that are down. */
   public void startAll() {
     members.forEach(Member::start);
   }
 
-  /** The leader of the highest term among nodes that run. */
+  /** Returns the running leader with the highest term. */
   public Optional<Member> leader() {
     return members.stream()
         .filter(Member::up)
@@ -151,7 +151,7 @@ public final class Cluster {
         .max(Comparator.comparingLong(member -> member.view().term()));
   }
 
-  /** A follower of the present leader's; the first that runs. */
+  /** Returns the first running follower of the current leader. */
   public Member follower() {
     Member leader = leader().orElseThrow();
     return members.stream()

@@ -8,10 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One run: first faults rule and nothing may go wrong; then a majority drawn at random is healed.
- * Either the rest falls silent, and each node of the majority must make progress; or all else stays
- * as broken as it is, and one of them must (the rest may lead, and not reach them all). Then all is
- * healed, the whole history must be linearizable, and all nodes must reach the same state.
+ * One simulation in three phases. First, faults are injected while all invariants must hold.
+ *
+ * <p>Second, a random majority is healed. If the remaining nodes are silenced, each node of the
+ * majority must make progress. If they keep their faults instead, only one node of the majority
+ * must, because the leader may be outside the majority and reach only part of it.
+ *
+ * <p>Third, all faults are healed. The history must be linearizable, and all nodes must converge.
  */
 public final class ClusterRun {
 
@@ -34,7 +37,7 @@ public final class ClusterRun {
     return cluster;
   }
 
-  /** Runs to the end; returns what was seen. */
+  /** Runs all phases, and returns the coverage. */
   public Coverage run() {
     cluster.startAll();
     clients.start();

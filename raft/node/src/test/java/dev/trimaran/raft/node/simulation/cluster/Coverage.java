@@ -16,12 +16,12 @@ public final class Coverage implements Invariant {
 
   private final Map<CoveragePoint, Long> counts = new EnumMap<>(CoveragePoint.class);
 
-  /** One more. */
+  /** Records that a coverage point was reached. */
   public void saw(CoveragePoint point) {
     counts.merge(point, 1L, Long::sum);
   }
 
-  /** How often. */
+  /** Returns how often a coverage point was reached. */
   public long count(CoveragePoint point) {
     return counts.getOrDefault(point, 0L);
   }

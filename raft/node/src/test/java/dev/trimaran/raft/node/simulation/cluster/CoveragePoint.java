@@ -1,6 +1,6 @@
 package dev.trimaran.raft.node.simulation.cluster;
 
-/** Things that a suite must have seen, or it tested less than it says. */
+/** Situations that a set of seeds must reach for its coverage to be sufficient. */
 public enum CoveragePoint {
   LEADER_ELECTED,
   TERM_CHANGED,

@@ -10,23 +10,23 @@ public enum Fault {
   ISOLATE,
   /** Isolates the leader. */
   ISOLATE_LEADER,
-  /** Stops a node for a while; it does not notice. */
+  /** Pauses a node for a while, without its knowledge. */
   PAUSE,
   PAUSE_LEADER,
   /** A node crashes and restarts. */
   KILL,
   KILL_LEADER,
-  /** A majority or all crash at once. */
+  /** A majority of the nodes, or all nodes, crash at once. */
   POWER_LOSS,
   /** A node's clock runs fast or slow. */
   CLOCK_DRIFT,
   /** A node's wall clock jumps. */
   CLOCK_JUMP,
   SLOW_DISK,
-  /** Syncs of a node fail: it must stop. */
+  /** A node's fsync calls fail, so the node must stop. */
   SYNC_FAILURE,
   DISK_FULL,
   TRANSFER,
-  /** Links lose, double, reorder and delay more than usual. */
+  /** Links drop, duplicate, reorder and delay more messages than usual. */
   BAD_LINKS
 }

@@ -47,7 +47,7 @@ public final class Member {
     return node != null;
   }
 
-  /** Whether the supervisor starts the node again when a fault of its disk stopped it. */
+  /** Sets whether the supervisor restarts the node after a disk fault has stopped it. */
   public void supervised(boolean now) {
     supervised = now;
   }
@@ -57,7 +57,7 @@ public final class Member {
     return Objects.requireNonNull(node, "the node is down");
   }
 
-  /** Its machine. */
+  /** Returns the running node's state machine. */
   public Store store() {
     return Objects.requireNonNull(store, "the node is down");
   }
@@ -71,7 +71,7 @@ public final class Member {
     return unexpected;
   }
 
-  /** Starts it, unless it runs. */
+  /** Starts the node, unless it is already running. */
   public void start() {
     if (node != null) {
       return;
@@ -104,7 +104,7 @@ public final class Member {
     }
   }
 
-  /** Watches a part of the present incarnation. A failure of the part is a failure of the node. */
+  /** Monitors a component of the current incarnation. If the component fails, the node fails. */
   public void supervise(CompletableFuture<Void> stopped) {
     int mine = life;
     stopped.whenComplete((nothing, failure) -> {
@@ -119,7 +119,7 @@ public final class Member {
     });
   }
 
-  /** Fails the run if a starting node healed damage that no fault caused: a storage bug did. */
+  /** Fails the run if a starting node found damage that was not injected: that is a storage bug. */
   public void requireUndamaged(RaftNode started) {
     if (!damageExpected && started.healing().metrics().damageFound() > 0) {
       unexpected = new Invariant.Broken("the node's own checks", id + " found damaged files");
@@ -142,7 +142,7 @@ public final class Member {
     start();
   }
 
-  /** Ends it as a power failure would. */
+  /** Crashes the node as a power failure would. */
   public void crash() {
     forget();
     simulation().crash(id);
@@ -173,7 +173,7 @@ public final class Member {
             });
   }
 
-  /** Proposes a command under a number that no other has. */
+  /** Proposes a command with a unique number. */
   public CompletableFuture<Answer> propose(long number, Command command) {
     return node()
         .propose(StoreCommands.encode(number, command))
@@ -223,7 +223,7 @@ public final class Member {
   private static boolean isEnvironment(@Nullable Throwable cause) {
     for (Throwable one = cause; one != null; one = one.getCause()) {
       if (one instanceof IOException) {
-        return !(one instanceof DamagedFileException); // nothing rots here: lost is not damaged
+        return !(one instanceof DamagedFileException); // lost writes must not look like corruption
       }
     }
     return false;

@@ -29,7 +29,7 @@ public final class Nemesis {
     }
   }
 
-  /** No new faults; those that last, last. */
+  /** Stops injecting faults. Active faults remain in effect. */
   public void stop() {
     running = false;
   }
@@ -129,7 +129,7 @@ public final class Nemesis {
       if (random.nextInt(2) == 0) {
         member.kill();
       } else {
-        member.crash(); // its machine
+        member.crash(); // a power failure
       }
       member.returnsAfter(drawn(Duration.ofSeconds(2)));
     }

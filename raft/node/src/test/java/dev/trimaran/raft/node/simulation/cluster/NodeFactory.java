@@ -12,7 +12,7 @@ import java.io.IOException;
 @FunctionalInterface
 public interface NodeFactory {
 
-  /** All that a node is started with. */
+  /** The arguments for starting a node. */
   record Start(
       NodeId id,
       World world,

@@ -9,20 +9,20 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * What one run is like; drawn for each seed, and printed when it fails.
+ * The parameters of one run. They are derived from the seed, and printed if the run fails.
  *
- * @param nodes how many voters
- * @param faults what the nemesis may do
- * @param link how links behave when nothing is wrong
- * @param disk how disks behave when nothing is wrong
+ * @param nodes number of voters
+ * @param faults faults that the nemesis may inject
+ * @param link behavior of links without a fault
+ * @param disk behavior of disks without a fault
  * @param meanGap mean time between faults
- * @param clients client processes
- * @param keys keys that they use
- * @param think longest pause of a client between operations
- * @param snapshotEvery entries between snapshots
- * @param snapshotChunk bytes of a chunk of a snapshot, as the machine writes and the leader sends
- * @param safety how long faults rule
- * @param bugs planted bugs that are on
+ * @param clients number of client processes
+ * @param keys number of keys that the clients use
+ * @param think maximum pause of a client between operations
+ * @param snapshotEvery number of entries between snapshots
+ * @param snapshotChunk size in bytes of the chunks in which snapshots are written and sent
+ * @param safety duration of the fault injection phase
+ * @param bugs planted bugs that are enabled
  */
 public record Options(
     int nodes,
@@ -38,7 +38,7 @@ public record Options(
     Duration safety,
     Set<PlantedBug> bugs) {
 
-  /** A calm cluster. */
+  /** Returns the options for a cluster without faults. */
   public static Options calm(int nodes) {
     return new Options(
         nodes,
@@ -55,7 +55,7 @@ public record Options(
         Set.of());
   }
 
-  /** A swarm: each fault is in with a third, so that seeds differ in kind. */
+  /** Swarm testing: enables each fault with probability 1/3, so seeds test different mixes. */
   public static Options draw(Randomness random, int nodes, Duration safety) {
     Set<Fault> faults = EnumSet.noneOf(Fault.class);
     for (Fault fault : Fault.values()) {
@@ -108,7 +108,7 @@ public record Options(
         bugs);
   }
 
-  /** The same with these faults. */
+  /** Returns a copy with the given faults. */
   public Options with(Set<Fault> newFaults) {
     return new Options(
         nodes,
@@ -125,7 +125,7 @@ public record Options(
         bugs);
   }
 
-  /** The same with these links. */
+  /** Returns a copy with the given link settings. */
   public Options with(LinkSettings newLink) {
     return new Options(
         nodes,
@@ -142,7 +142,7 @@ public record Options(
         bugs);
   }
 
-  /** The same with these disks. */
+  /** Returns a copy with the given disk settings. */
   public Options with(DiskSettings newDisk) {
     return new Options(
         nodes,
@@ -159,7 +159,7 @@ public record Options(
         bugs);
   }
 
-  /** The same with this bug. */
+  /** Returns a copy with the given planted bug. */
   public Options with(PlantedBug bug) {
     return new Options(
         nodes,
@@ -176,7 +176,7 @@ public record Options(
         Set.of(bug));
   }
 
-  /** The same with a snapshot after every {@code entries} entries. */
+  /** Returns a copy that takes a snapshot after every {@code entries} entries. */
   public Options withSnapshots(int entries, int chunkBytes) {
     return new Options(
         nodes,
@@ -193,7 +193,7 @@ public record Options(
         bugs);
   }
 
-  /** The same with other clients. */
+  /** Returns a copy with the given client workload. */
   public Options withClients(int newClients, int newKeys, Duration newThink) {
     return new Options(
         nodes,
@@ -210,7 +210,7 @@ public record Options(
         bugs);
   }
 
-  /** The same with another mean time between faults. */
+  /** Returns a copy with the given mean time between faults. */
   public Options withGap(Duration newGap) {
     return new Options(
         nodes,

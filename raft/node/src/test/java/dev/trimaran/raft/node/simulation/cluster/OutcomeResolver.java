@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the machines know of operations whose clients were told nothing. A simulation can look: a
- * write that was applied must be explained with the answer it would have had, one that never was
- * must not be needed. Both only make the check stricter, and much cheaper, since an operation that
- * may or may not have happened doubles what a checker has to try.
+ * Resolves operations with unknown outcomes by observing the state machines. A write that was
+ * applied gets its actual result, and a write that was never applied counts as having no effect.
+ * This makes the linearizability check stricter and much cheaper, because each unknown outcome
+ * doubles the search space.
  */
 final class OutcomeResolver {
 
@@ -30,7 +30,7 @@ final class OutcomeResolver {
     applied.putIfAbsent(number, answer);
   }
 
-  /** The history with unknown outcomes made known. */
+  /** Returns the history with its unknown outcomes resolved. */
   History settle(History history) {
     List<Operation> settled = new ArrayList<>();
     long end = history.operations().size() * 2L + 1;

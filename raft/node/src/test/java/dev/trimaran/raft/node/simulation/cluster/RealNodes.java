@@ -17,12 +17,12 @@ import java.time.Duration;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
-/** The production node and core, with small numbers so that every limit is reached. */
+/** The production node and core, with limits so low that the simulation reaches all of them. */
 public final class RealNodes {
 
   public static final NodeFactory FACTORY = factory(Retention.COMPACT);
 
-  /** As the other, with a log that is never compacted. */
+  /** Like {@link #FACTORY}, but the log is never compacted. */
   public static final NodeFactory KEEPING = factory(Retention.KEEP);
 
   private static final NodeLimits LIMITS =
@@ -35,7 +35,7 @@ public final class RealNodes {
     return factory(retention, (consensus, restored) -> consensus);
   }
 
-  /** As {@link #FACTORY}, with the lines for {@code trimaran trace open}. */
+  /** Like {@link #FACTORY}, but also emits trace lines for {@code trimaran trace open}. */
   public static NodeFactory traced(Simulation simulation, Consumer<String> lines) {
     var source =
         new Trace.Source(

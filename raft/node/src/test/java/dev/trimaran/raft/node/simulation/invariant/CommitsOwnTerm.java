@@ -6,9 +6,9 @@ import dev.trimaran.raft.node.simulation.model.LogMirror;
 import dev.trimaran.raft.node.simulation.model.Step;
 
 /**
- * A leader commits what lies at or before an entry of its own term that is durable on a majority,
- * and nothing else (section 5.4.2): figure 8 shows what may be lost otherwise. A leader whose own
- * disk lags shows a smaller commit index, which may be of an earlier term.
+ * A leader commits only up to an entry of its own term that is durable on a majority (section
+ * 5.4.2). Figure 8 shows how entries could otherwise be lost. A leader whose own disk lags reports
+ * a lower commit index, which may refer to an entry of an earlier term.
  */
 public final class CommitsOwnTerm implements Invariant {
 

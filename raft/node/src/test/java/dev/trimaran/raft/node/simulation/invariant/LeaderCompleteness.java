@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** What was committed in a term is in the log of every leader of later terms (figure 3). */
+/** An entry committed in a term is in the log of every leader of a later term (figure 3). */
 public final class LeaderCompleteness implements Invariant {
 
   private record Last(long index, long term) {}
 
-  /** Term of a leader to the last entry that it committed. */
+  /** The last entry that each term's leader committed, by term. */
   private final NavigableMap<Long, Last> committed = new TreeMap<>();
 
   @Override

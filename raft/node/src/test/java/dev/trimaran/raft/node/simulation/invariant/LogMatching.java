@@ -9,8 +9,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Entries of equal index and term are equal, and so is everything before them (figure 3): it is
- * enough that they carry the same and stand on the same term, by induction.
+ * If two logs have an entry with the same index and term, they are identical up to that entry
+ * (figure 3). By induction, it suffices to compare the entry's content and the previous entry's
+ * term.
  */
 public final class LogMatching implements Invariant {
 

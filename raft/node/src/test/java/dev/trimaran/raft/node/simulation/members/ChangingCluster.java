@@ -153,7 +153,7 @@ public final class ChangingCluster {
     simulation().at(Duration.ZERO, () -> cluster.retire(machine.member()));
   }
 
-  /** Starts the nodes that have been added to the list, and probes those that are not sound. */
+  /** Starts newly listed nodes, and probes the nodes that are not known to be healthy. */
   private void poll() {
     for (ClusterMember listed : list.members()) {
       if (!machines.containsKey(listed.id())

@@ -1,6 +1,6 @@
 package dev.trimaran.raft.node.simulation.members;
 
-/** Situations that a set of seeds must reach, or it tests less than it claims. */
+/** Situations that a set of seeds must reach for its coverage to be sufficient. */
 public enum Event {
   ADDED,
   REPLACED,

@@ -176,7 +176,7 @@ public final class Machine {
     ChangingCluster.GROUPS.forEach(group -> cluster.checker(group).node(id()).mayLoseData(true));
   }
 
-  /** Finds out whether the node has become sound: every group reads, and a scrub finds nothing. */
+  /** Checks whether the node is healthy: every group serves a read, and a scrub finds no damage. */
   void probe() {
     if (sound || probing || !member.up() || !restartedSinceLoss) {
       return;

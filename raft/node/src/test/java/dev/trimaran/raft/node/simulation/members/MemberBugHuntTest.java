@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Random seeds must find the planted bugs of membership changes, and pass on the correct code. Each
- * search starts at a seed that found the bug, and goes on from there if that seed no longer does.
+ * search starts at a seed that once found the bug, and continues with the following seeds.
  */
 @Tag("slow")
 class MemberBugHuntTest {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whole changes of a cluster under load. {@code -Dsim.seeds=N} runs each with more seeds. */
+/** Complete membership changes under load. {@code -Dsim.seeds=N} runs each with more seeds. */
 @Tag("slow")
 @Tag("seeded")
 class MemberScenariosTest {

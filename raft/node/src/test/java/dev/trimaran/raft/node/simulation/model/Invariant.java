@@ -4,8 +4,8 @@ import dev.trimaran.raft.core.model.Effect;
 import dev.trimaran.raft.core.model.Restored;
 
 /**
- * Something that must always hold. It sees all that happens, in order, and throws {@link Broken}
- * when it does not hold.
+ * A property that must always hold. It observes all events in order, and throws {@link Broken} on a
+ * violation.
  */
 public interface Invariant {
 
@@ -15,10 +15,10 @@ public interface Invariant {
   /** A step was taken; called before its effects. */
   default void stepped(Step step) {}
 
-  /** One effect of it, in order; {@code step.node()} does not show it yet. */
+  /** Called for each effect of a step, in order, before {@code step.node()} reflects it. */
   default void effect(Step step, Effect effect) {}
 
-  /** All its effects are known to {@code step.node()}. */
+  /** Called once {@code step.node()} reflects all effects of the step. */
   default void settled(Step step) {}
 
   /** The state machine of a node applied a command, or was restored ({@code command} 0). */
@@ -42,7 +42,7 @@ public interface Invariant {
       this.invariant = invariant;
     }
 
-    /** Which. */
+    /** Returns the name of the violated invariant. */
     public String invariant() {
       return invariant;
     }

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Sees every step of every node and shows it to the invariants; remembers the first broken one. */
+/** Passes every step of every node to the invariants, and records the first violation. */
 public final class InvariantChecker {
 
   private final Map<NodeId, NodeRecord> nodes = new LinkedHashMap<>();
@@ -49,7 +49,7 @@ public final class InvariantChecker {
     }
   }
 
-  /** Follows the consensus of a node that starts. */
+  /** Wraps the Raft core of a starting node, so that its steps are checked. */
   public Consensus follow(NodeId id, Restored restored, Consensus consensus) {
     NodeRecord node = node(id);
     guarded(() -> invariants.forEach(one -> one.starting(node, restored)));

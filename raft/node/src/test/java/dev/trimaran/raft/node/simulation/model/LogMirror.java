@@ -7,7 +7,9 @@ import dev.trimaran.raft.core.model.SnapshotMeta;
 import java.util.Arrays;
 import java.util.List;
 
-/** Terms and contents of a log, kept beside the log itself; never compacted, only replaced. */
+/**
+ * A separate record of a log's terms and content hashes. It can be reset, but is never compacted.
+ */
 public final class LogMirror {
 
   /** The term of an index that the mirror does not have. */
@@ -38,7 +40,7 @@ public final class LogMirror {
     return mirror;
   }
 
-  /** The index before the first. */
+  /** Returns the index that precedes the first entry. */
   public long base() {
     return base;
   }
@@ -48,7 +50,7 @@ public final class LogMirror {
     return base + size;
   }
 
-  /** The term at {@code index}, 0 at 0, {@link #UNKNOWN} outside. */
+  /** Returns the term at {@code index}: 0 for index 0, and {@link #UNKNOWN} if out of range. */
   public long termAt(long index) {
     if (index == base) {
       return baseTerm;
@@ -56,12 +58,12 @@ public final class LogMirror {
     return index < base || index > last() ? UNKNOWN : terms[(int) (index - base - 1)];
   }
 
-  /** The content at {@code index}, which must be inside. */
+  /** Returns the content hash at {@code index}, which must be in range. */
   public long hashAt(long index) {
     return hashes[(int) (index - base - 1)];
   }
 
-  /** Whether this has the entry, or a snapshot that stands for it. */
+  /** Returns whether the log contains the entry, or a snapshot covers it. */
   public boolean covers(long index, long term) {
     return index <= base || termAt(index) == term;
   }
@@ -77,7 +79,7 @@ public final class LogMirror {
     hashes[size++] = hash(entry);
   }
 
-  /** Starts anew after a snapshot. */
+  /** Resets the log so that it starts after the snapshot. */
   public void restart(SnapshotMeta snapshot) {
     base = snapshot.index();
     baseTerm = snapshot.term();

@@ -31,12 +31,12 @@ public final class NodeRecord {
     return id;
   }
 
-  /** The node's incarnations so far. */
+  /** Returns the number of the node's incarnations so far. */
   public int life() {
     return life;
   }
 
-  /** Its log, durable or not. */
+  /** Returns the node's log, including entries that are not yet durable. */
   public LogMirror log() {
     return log;
   }
@@ -46,12 +46,12 @@ public final class NodeRecord {
     return durable;
   }
 
-  /** Term and vote, as durable. */
+  /** Returns the durable term and vote. */
   public HardState durableState() {
     return durableState;
   }
 
-  /** Writes under way, oldest first. */
+  /** Returns the pending writes, oldest first. */
   public Deque<Effect.Persist> pending() {
     return pending;
   }

@@ -77,7 +77,7 @@ class ChangeMembersTest {
   }
 
   @Test
-  void aRejectedChangeIsDefiniteAndATimeoutIsNot() {
+  void aRejectedChangeFailsDefinitelyButATimeoutHasAnUnknownOutcome() {
     Cluster cluster = start(RealNodes.FACTORY);
     Configuration both = Configuration.of(Set.of(ONE, TWO));
     var rejected = (MemberChangeException) change(cluster, both).exceptionNow();

@@ -54,7 +54,7 @@ class LearnerLeadsTest {
     assertThat(successor.node().committedConfiguration()).isEqualTo(withLearner);
   }
 
-  /** Lets one of the other voters win, and cuts it off from the third before its first entry. */
+  /** Elects another voter, and partitions it from the third before it replicates an entry. */
   private static Member electWithoutReplicating(Scenario story, Member first, Member learner) {
     Member one = story.others(first, learner).getFirst();
     Member other = story.others(first, learner).getLast();

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class ReadWithoutQuorumTest {
 
   @Test
-  void aDeposedLeaderAnswersNoRead() {
+  void aDeposedLeaderDoesNotServeReads() {
     Scenario.play(
         Options.calm(3),
         story -> {

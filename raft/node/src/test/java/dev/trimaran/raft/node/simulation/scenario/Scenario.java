@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** One cluster on which a story is played. */
+/** A cluster that runs a scripted scenario. */
 final class Scenario {
 
   static final Duration SOON = Duration.ofSeconds(10);
@@ -35,12 +35,12 @@ final class Scenario {
     cluster.startAll();
   }
 
-  /** Plays a story with a few seeds, each twice. */
+  /** Runs a scenario twice with each of a few seeds. */
   static void play(Options options, Consumer<Scenario> story) {
     play(options, RealNodes.FACTORY, story);
   }
 
-  /** Plays a story on nodes of another kind. */
+  /** Runs a scenario on nodes from the given factory. */
   static void play(Options options, NodeFactory factory, Consumer<Scenario> story) {
     SeedRunner.run(
         1,
@@ -116,7 +116,7 @@ final class Scenario {
     return replies;
   }
 
-  /** All nodes are up, connected, and of one state. */
+  /** Requires that all nodes reach the same state once they are running and connected. */
   void healAll() {
     heal();
     for (Member member : cluster.members()) {

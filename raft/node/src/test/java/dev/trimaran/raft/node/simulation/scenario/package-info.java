@@ -1,6 +1,6 @@
 /**
- * Bugs that real Raft systems shipped, one class each: the schedule that showed the bug, played
- * against the real node. Every scenario also runs under all invariants.
+ * Bugs that real Raft systems have shipped, one per class. Each test replays the events that
+ * exposed the bug against the real node, and checks all invariants.
  */
 @NullMarked
 package dev.trimaran.raft.node.simulation.scenario;

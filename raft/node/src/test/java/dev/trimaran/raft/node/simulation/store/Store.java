@@ -65,7 +65,7 @@ public final class Store implements StateMachine {
     this.listener = listener;
   }
 
-  /** What a linearizable get finds now. */
+  /** Returns the current result of reading the key. */
   public Answer get(String key) {
     Cell cell = cells.get(key);
     return cell == null
@@ -73,7 +73,7 @@ public final class Store implements StateMachine {
         : new Answer(true, cell.value, revision, cell.modRevision, cell.version);
   }
 
-  /** The hash over all indexes and commands that led here. */
+  /** Returns the hash of all indexes and commands applied so far. */
   public long digest() {
     return digest;
   }

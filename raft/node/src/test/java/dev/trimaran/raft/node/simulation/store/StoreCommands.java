@@ -8,15 +8,15 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** Commands as bytes: a unique number, a letter, two or three strings. */
+/** Encodes a command as a unique number, a letter for its type, and two or three strings. */
 public final class StoreCommands {
 
-  /** A command that was read back. */
+  /** A decoded command and its number. */
   record Numbered(long number, Command command) {}
 
   private StoreCommands() {}
 
-  /** Encodes; the same command never has two numbers. */
+  /** Encodes a command with the number that identifies it. */
   public static byte[] encode(long number, Command command) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (DataOutputStream out = new DataOutputStream(bytes)) {
