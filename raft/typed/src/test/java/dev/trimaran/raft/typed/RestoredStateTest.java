@@ -92,7 +92,7 @@ class RestoredStateTest {
   }
 
   @Test
-  void theSimulatorReportsWhatANodeOnlyWarnsAbout() throws IOException {
+  void unrestorableStateFailsTheSimulatorButNotANode() throws IOException {
     var recent = MachineType.of(Recent.class);
     byte[] command = recent.encodeCommand("a");
     assertThatThrownBy(new Scenario<>(recent, List.of(command), state -> {})::runAlone)

@@ -3,7 +3,7 @@ package dev.trimaran.raft.typed;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Stores each word, and then fails if the word asks for it. */
+/** Stores each word, and then fails on certain trigger words. */
 final class Words implements TypedMachine<String, List<String>> {
   final List<String> words = new ArrayList<>();
 
