@@ -49,7 +49,7 @@ public final class Application {
     Runtime.getRuntime().halt(0);
   }
 
-  /** A member whose data was deleted receives the same settings, and must rejoin by itself. */
+  /** A wiped member receives the same settings, and must rejoin automatically. */
   private static EmbeddedMember startMember(Launch launch, List<String> flags) {
     List<String> endpoints = launch.endpoints();
     EmbeddedMember member =

@@ -281,7 +281,9 @@ final class Driver {
         });
   }
 
-  /** Takes the API at its word: any failure but an unknown outcome must have had no effect. */
+  /**
+   * Records a call. The API guarantees that a failure has no effect unless its outcome is unknown.
+   */
   private Operation call(Request request, LongSupplier work) {
     Operation call = history.invoke(request);
     try {

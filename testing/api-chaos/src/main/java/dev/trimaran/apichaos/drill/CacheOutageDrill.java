@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** All nodes are silent for longer than the cache's timeout. */
+/** All nodes are unresponsive for longer than the cache's timeout. */
 final class CacheOutageDrill {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
   private static final int CALLS = 5;

@@ -12,7 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** Ten thousand threads of one client want one lock, until some hundred have had it. */
+/** Ten thousand threads of one client contend for one lock, until a few hundred have held it. */
 final class CrowdDrill {
   private static final int THREADS = 10_000;
   private static final int TURNS = 100;

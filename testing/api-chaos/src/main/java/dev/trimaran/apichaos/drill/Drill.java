@@ -22,7 +22,8 @@ import java.util.concurrent.Future;
 import java.util.function.Consumer;
 
 /**
- * A fault of the whole cluster or of the application, with its own check. They run in this order.
+ * A fault of the whole cluster or of the application, with its own check. Drills run in the order
+ * of their declaration.
  */
 public enum Drill {
   /** Mostly waits, and affects only its own client, so it runs during {@link #CROWD}. */

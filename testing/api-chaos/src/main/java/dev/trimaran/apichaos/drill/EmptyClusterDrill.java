@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** All nodes return without their data, under a client that only watches and holds a lock. */
+/** All nodes restart without their data, while a client only watches and holds a lock. */
 final class EmptyClusterDrill {
   private EmptyClusterDrill() {}
 

@@ -40,7 +40,7 @@ final class FullStoreDrill {
           });
       Set<Integer> applied = new TreeSet<>(files.asMap().keySet());
       applied.retainAll(failures.keySet());
-      // The bug: the application takes the server's error for a rejection.
+      // The bug: the application assumes that a failed write had no effect.
       failures.forEach((key, failure) ->
           stage.check(
               !(applied.contains(key) && (failure.isDefinite() || stage.hasBug)),

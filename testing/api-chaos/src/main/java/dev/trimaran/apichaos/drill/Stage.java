@@ -14,7 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
-/** The cluster of one drill, and what the drill has found. */
+/** The cluster of one drill, and the violations that the drill has found. */
 final class Stage {
   static final Duration WAIT = Duration.ofSeconds(60);
 

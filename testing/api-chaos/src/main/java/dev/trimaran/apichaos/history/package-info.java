@@ -1,6 +1,4 @@
-/**
- * What the applications did and what the key-value store applied, and the files that record both.
- */
+/** The applications' operations, the key-value store's changes, and the files that record them. */
 @NullMarked
 package dev.trimaran.apichaos.history;
 

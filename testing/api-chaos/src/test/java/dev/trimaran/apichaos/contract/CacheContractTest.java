@@ -185,7 +185,7 @@ class CacheContractTest {
 
   @ParameterizedTest
   @EnumSource
-  void handlesLoadersThatFailOrAreOvertaken(Backend backend) {
+  void rejectsARecursiveLoadAndKeepsAValueWrittenDuringALoad(Backend backend) {
     try (Trimaran client = backend.connect()) {
       var cache = cache(client);
       assertThatThrownBy(() -> cache.getOrLoad("k", key -> cache.getOrLoad(key, again -> "v")))
@@ -211,7 +211,7 @@ class CacheContractTest {
   }
 
   @Test
-  void rejectsWhatTheServerCannotGuarantee() {
+  void rejectsUnsupportedServerFeaturesAndRedisClusterPorts() {
     try (Trimaran client = Backend.FOREIGN.connect();
         Trimaran clusterPort =
             Trimaran.builder()

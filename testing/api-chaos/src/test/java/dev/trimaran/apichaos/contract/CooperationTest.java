@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A client's threads, listeners and keys do not get in each other's way. */
+/** A client's threads, listeners and keys do not interfere with each other. */
 @Tag("slow")
 class CooperationTest extends LockFixture {
   @ParameterizedTest
@@ -137,7 +137,7 @@ class CooperationTest extends LockFixture {
   }
 
   @Test
-  void theObserverIsExemptInAllThreeSystems() {
+  void injectedRequestFaultsDoNotAffectTheObserverUser() {
     RequestFault fault =
         Backend.cluster().onRequest(request -> request.text().contains(name)).always().reject();
     closing((AutoCloseable) fault::remove);

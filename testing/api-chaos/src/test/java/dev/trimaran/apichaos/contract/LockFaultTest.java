@@ -112,9 +112,9 @@ class LockFaultTest extends LockFixture {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void keepsTheSessionWhenItsNodeTheLeaderIsPausedOrPartitioned(boolean isPaused) {
+  void keepsTheSessionWhenTheConnectedLeaderIsPausedOrPartitioned(boolean isPaused) {
     Duration ttl = Duration.ofSeconds(3);
-    // A stalled machine rightly ends so short a session, so the whole scenario may be repeated.
+    // Such a short session can expire on a stalled machine, so the scenario may be retried.
     Await.until(
         "a session survives",
         () -> {

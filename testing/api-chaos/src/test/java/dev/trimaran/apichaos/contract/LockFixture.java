@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 
-/** Clients and threads that end with their test, and direct access to the keys of a lock. */
+/** Provides clients and threads that are closed after each test, and access to a lock's keys. */
 abstract class LockFixture {
   static final Duration WAIT = Await.TIMEOUT;
 
@@ -34,7 +34,9 @@ abstract class LockFixture {
   private @Nullable KvClient raw;
   private Backend backend = Backend.TRIMARAN;
 
-  /** Returns a client whose session outlasts every wait, so that no test passes by an expiry. */
+  /**
+   * Returns a client whose session TTL exceeds every wait, so an expiry cannot make a test pass.
+   */
   Trimaran client(Backend servers) {
     backend = servers;
     return closing(

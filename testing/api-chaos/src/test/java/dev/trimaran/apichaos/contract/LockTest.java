@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class LockTest extends LockFixture {
   @ParameterizedTest
   @EnumSource(Backend.class)
-  void excludesThreadsAndClientsWithGrowingTokens(Backend backend) throws Exception {
+  void providesMutualExclusionWithIncreasingFencingTokens(Backend backend) throws Exception {
     List<Trimaran> clients = List.of(client(backend), client(backend));
     List<Long> tokens = new CopyOnWriteArrayList<>();
     List<Future<?>> contenders = new ArrayList<>();
@@ -189,7 +189,7 @@ class LockTest extends LockFixture {
 
   @ParameterizedTest
   @EnumSource(Backend.class)
-  void excludesJetcdInBothDirections(Backend backend) throws Exception {
+  void isMutuallyExclusiveWithJetcdLocks(Backend backend) throws Exception {
     FencedLock lock = client(backend).lock(name);
     Client jetcd = closing(Client.builder().endpoints(backend.etcdEndpoint()).build());
     long lease = result(jetcd.getLeaseClient().grant(300)).getID();
@@ -209,7 +209,7 @@ class LockTest extends LockFixture {
 
   @ParameterizedTest
   @EnumSource(Backend.class)
-  void excludesEtcdctlInBothDirections(Backend backend) throws Exception {
+  void isMutuallyExclusiveWithEtcdctlLocks(Backend backend) throws Exception {
     assumeTrue(
         Stream.of(System.getenv("PATH").split(":"))
             .anyMatch(part -> Files.isExecutable(Path.of(part, "etcdctl"))),
