@@ -83,7 +83,7 @@ final class MetadataJsonTest {
   }
 
   @Test
-  void reducingADocumentToItsLimitsPreservesTheirValues() {
+  void reducingMetadataToItsRetentionLimitsPreservesTheirValues() {
     for (String json :
         List.of(
             "{\"$maxCount\":3,\"$acl\":{\"$r\":\"a\"},\"$tb\":9223372036854775807}",

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A stream, its parked messages and its checkpoint in memory, and the group over them. */
+/** Runs a consumer group on an in-memory stream, parked message stream and checkpoint. */
 final class GroupHarness {
 
   final GroupSettings settings;
@@ -163,7 +163,7 @@ final class GroupHarness {
     }
   }
 
-  /** Whether there is nothing to answer. */
+  /** Whether the group expects no response to the effect. */
   private static boolean needsNoAnswer(GroupEffect effect) {
     return switch (effect) {
       case GroupEffect.Accept ignored -> true;

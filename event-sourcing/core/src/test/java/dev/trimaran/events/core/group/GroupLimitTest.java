@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A group's reads and retries while memory is scarce. */
+/** Tests a group's reads and retries while memory is scarce. */
 final class GroupLimitTest {
 
   private static final int TIMEOUT_MS = GroupSettings.defaults().messageTimeoutMs();
@@ -33,7 +33,7 @@ final class GroupLimitTest {
   }
 
   @Test
-  void theLimitIncludesUnacknowledgedMessages() {
+  void unacknowledgedMessagesCountTowardTheReadLimit() {
     shell.append(100);
     shell.step(new GroupInput.Limit(1, true));
     shell.connect(1, 1_000);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Parked messages: replayed, parked again, removed. */
+/** Tests replaying, parking again and discarding parked messages. */
 final class GroupParkingTest {
 
   private static final GroupSettings SETTINGS =

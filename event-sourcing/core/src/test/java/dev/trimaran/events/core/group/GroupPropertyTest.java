@@ -211,8 +211,8 @@ final class GroupPropertyTest {
     NackAction action = NackAction.values()[random.nextInt(4)];
     shell.answered(consumer, ids);
     if (action == NackAction.SKIP) {
-      // This only counts if the consumer still owns the message, so ack it to make the outcome
-      // certain.
+      // A nack only takes effect if the consumer still owns the message, so send an ack to make the
+      // outcome certain.
       handled.add(origin(event));
       shell.ackIds(consumer, ids);
       return;
@@ -220,7 +220,7 @@ final class GroupPropertyTest {
     shell.step(new GroupInput.Nack(consumer, ids, action, "seeded"));
   }
 
-  /** Answers everything and replays all parked messages, until no message is left. */
+  /** Completes all effects, and acknowledges and replays messages until none is left. */
   private void finish(GroupHarness shell) {
     if (shell.with.isEmpty()) {
       shell.connect(consumers++, 5);

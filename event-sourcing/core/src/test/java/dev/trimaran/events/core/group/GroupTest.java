@@ -116,7 +116,7 @@ final class GroupTest {
     assertThat(pinned.delivered).hasSize(2);
   }
 
-  // ---- nack storm
+  // ---- nacks
 
   @Test
   void parksMessagesAfterRepeatedNacks() {
@@ -219,7 +219,7 @@ final class GroupTest {
     assertThat(shell.group.measure(shell.now).inFlight()).isEqualTo(1);
   }
 
-  // ---- retry counts survive
+  // ---- retry counts after a restart
 
   @Test
   void retryCountsSurviveARestart() {
@@ -354,7 +354,7 @@ final class GroupTest {
   }
 
   @Test
-  void extraStatisticsTimeEachDeliveryUntilItsAnswer() {
+  void extraStatisticsRecordTheTimeFromDeliveryToAckOrNack() {
     var timed =
         new GroupHarness(
             new GroupSettings(

@@ -1,4 +1,4 @@
-/** Tests of groups, by name and against a model. */
+/** Scenario tests and property tests of consumer groups. */
 @NullMarked
 package dev.trimaran.events.core.group;
 

@@ -51,7 +51,7 @@ final class DamagedSegmentTest {
   }
 
   @Test
-  void theFileOfAnotherLogIsRefused() {
+  void rejectsASegmentFromAnotherLog() {
     ByteBuffer other = SegmentWriter.write(log.open, 78);
     assertThatThrownBy(() -> SegmentPropertyTest.open(other))
         .isInstanceOf(DecodeException.class)

@@ -16,7 +16,7 @@ final class SampleLog {
   final long[] hashes;
 
   /**
-   * @param streams few of them make long runs, many make short ones
+   * @param streams the number of streams; fewer streams give longer runs of events in the index
    */
   SampleLog(long seed, long first, int size, int streams) {
     SeededRandomness random = new SeededRandomness(seed);

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Random commands against a model of maps and lists, which remembers every event. */
+/** Compares the results of random commands with a naive model that stores every event. */
 final class EventStatePropertyTest {
 
   private static final int STREAMS = 6;

@@ -357,7 +357,7 @@ final class EventStateTest {
 
   /** Some checks of a multi-stream append fail. */
   @Test
-  void allViolationsAreListedAndNothingIsWritten() {
+  void aRejectedAppendReportsAllFailedChecksAndWritesNothing() {
     story.append("a", ANY, 1);
     CommandResult result =
         story.append(

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Random commands with scavenges between them; the seed is in the name of each case. */
+/** Runs random commands with scavenges between them. Each case's name includes its seed. */
 final class ScavengePropertyTest {
 
   private static final int STREAMS = 8;

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A state, and the log of what it recorded as {@code stream@revision#id}; commands pass as bytes.
+ * Encodes commands, applies them to a state, and records each event as {@code stream@revision#id}.
  */
 final class StateHarness {
 

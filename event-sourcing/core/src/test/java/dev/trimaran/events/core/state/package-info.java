@@ -1,4 +1,4 @@
-/** Tests of the decided state, against a naive model too. */
+/** Tests of the event store's state machine, including comparisons with a naive model. */
 @NullMarked
 package dev.trimaran.events.core.state;
 

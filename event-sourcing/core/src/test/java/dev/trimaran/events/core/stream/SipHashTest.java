@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 /**
- * The first vectors of the reference code for 128 bits of output: key 00 to 0f, data 00, 01, ...
+ * Checks the reference implementation's first test vectors for 128-bit output. The key is the bytes
+ * 00 to 0f, and the data is 00, 01, and so on.
  */
 final class SipHashTest {
 

@@ -1,4 +1,4 @@
-/** Tests of heads, hashes and metadata. */
+/** Tests of stream heads, name hashes and stream metadata. */
 @NullMarked
 package dev.trimaran.events.core.stream;
 
