@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
-/** Presents a projection, a process manager or an event handler in the same way. */
+/** A common interface to a projection, a process manager or an event handler. */
 record ContractWorker(Supplier<Optional<? extends Throwable>> failure, Runnable close) {
   static final String NAME = "contract";
   static final Duration LEASE = Duration.ofMillis(300);
@@ -46,7 +46,7 @@ record ContractWorker(Supplier<Optional<? extends Throwable>> failure, Runnable 
 
   static final JsonEvents EVENTS = JsonEvents.of(Event.class);
 
-  /** A definition. If its code returns for an event, the event's text is recorded. */
+  /** A worker's definition. An event's text is recorded if {@code code} returns normally. */
   record Definition(
       Class<? extends Event> type, Consumer<String> code, @Nullable Duration callTimeout) {}
 

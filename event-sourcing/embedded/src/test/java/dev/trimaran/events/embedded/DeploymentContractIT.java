@@ -24,7 +24,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A deployment with an upcaster, with workers in the background, on every kind of log. */
+/** Deploys an upcaster while workers run in the background, on every kind of log. */
 class DeploymentContractIT {
   sealed interface Event {
     String order();

@@ -89,7 +89,7 @@ class EmbeddedLifeTest {
     for (Path file : files) {
       byte[] intact = Files.readAllBytes(file);
       Files.delete(file);
-      Files.createDirectory(file); // cannot be opened, whoever runs the test
+      Files.createDirectory(file); // not even root can open it as a file
       try {
         EmbeddedEvents.start(directory).close();
       } catch (IOException e) {
@@ -129,7 +129,7 @@ class EmbeddedLifeTest {
     }
   }
 
-  /** Carriers of virtual threads, which the JVM keeps. */
+  /** Whether the JVM owns the thread, as it does the carriers of virtual threads. */
   private static boolean isOfTheJvm(Thread thread) {
     ThreadGroup group = thread.getThreadGroup();
     return thread.getName().startsWith("ForkJoinPool")

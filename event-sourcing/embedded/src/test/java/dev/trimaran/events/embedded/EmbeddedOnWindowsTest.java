@@ -16,7 +16,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The embedded event store on a file system with the rules of Windows. */
+/** Tests the embedded event store on a file system with Windows semantics. */
 class EmbeddedOnWindowsTest {
 
   @Test

@@ -103,7 +103,7 @@ class ErasedDataIT {
         on.worker(ProcessDefinition.of(name, decider).follows(type, event -> "1")).start());
   }
 
-  /** Records a call, and holds it until the erasure is a second old. */
+  /** Records a call, and blocks until the test releases it a second after the erasure. */
   private void call(String worker, Registered event) {
     calls.computeIfAbsent(worker, unused -> new CopyOnWriteArrayList<>()).add(event.email());
     proceed.join();
@@ -114,7 +114,7 @@ class ErasedDataIT {
   }
 
   @Test
-  void noWorkerDeliversErasedDataFromAPageThatItHolds() throws Exception {
+  void workersDoNotDeliverErasedDataFromABufferedPage() throws Exception {
     EventStore skipping = store;
     store =
         EventStore.over(

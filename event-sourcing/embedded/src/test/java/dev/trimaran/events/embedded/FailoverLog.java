@@ -23,7 +23,7 @@ final class FailoverLog implements EventLog {
     return appends.size();
   }
 
-  /** Other clients use the replica before the workers do. */
+  /** Switches to the replica, after {@code otherClients} has had the chance to write to it. */
   synchronized void failOver(EventLog replica, int keptAppends, Runnable otherClients) {
     appends.subList(0, keptAppends).forEach(replica::append);
     otherClients.run();

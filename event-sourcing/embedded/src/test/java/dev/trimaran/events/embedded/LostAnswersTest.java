@@ -47,7 +47,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The connection breaks after the store has carried out a request and before it answers. */
+/** The connection fails after the store has executed a request, but before it responds. */
 class LostAnswersTest {
 
   private static final NodeId SELF = new NodeId(1);
@@ -99,7 +99,7 @@ class LostAnswersTest {
   @MethodSource("seeds")
   @Tag("seeded")
   @Tag("slow")
-  void eachAppendHappensOnce(long seed) {
+  void eachAppendIsWrittenOnceDespiteLostResponses(long seed) {
     var random = new SeededRandomness(seed);
     List<UUID> sent = new ArrayList<>();
     try (var log = connect(Await.TIMEOUT, () -> random.nextInt(2) == 0)) {
@@ -242,7 +242,7 @@ class LostAnswersTest {
     }
   }
 
-  /** Calls whose answers may not arrive. */
+  /** Drops the responses to selected calls. */
   private record LossyInterceptor(BooleanSupplier next) implements ClientInterceptor {
     @Override
     public <Q, R> ClientCall<Q, R> interceptCall(

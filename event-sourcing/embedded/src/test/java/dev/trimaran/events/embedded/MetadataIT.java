@@ -33,7 +33,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The application's metadata passes from an event to its consequences, on every kind of log. */
+/**
+ * Application metadata propagates from an event to the events that it causes, on every kind of log.
+ */
 @ParameterizedClass
 @EnumSource(LogKind.class)
 class MetadataIT {
@@ -96,7 +98,8 @@ class MetadataIT {
     EventStore sourced =
         store.withMetadata(() -> Metadata.NONE.with("tenant", "default").with("user", "u7"));
     checkCommands(sourced);
-    // Neither the source nor the thread that runs a worker may add to the metadata of the cause.
+    // Neither the store's metadata source nor the worker's thread may add to the metadata of the
+    // causing event.
     Metadata.NONE
         .with("tenant", "other")
         .call(() -> {

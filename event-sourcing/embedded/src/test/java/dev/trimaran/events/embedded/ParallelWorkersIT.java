@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Parallel calls that compete for a stream, a tag or a connection pool. */
+/** Tests parallel calls that compete for a stream, a tag or a connection pool. */
 class ParallelWorkersIT {
   private static final int CALLS = 32;
 
@@ -51,7 +51,7 @@ class ParallelWorkersIT {
 
   @ParameterizedTest
   @EnumSource
-  void commandsForOneStreamOrTagTakeTurns(LogKind kind) throws Exception {
+  void parallelCommandsForOneStreamOrTagNeedFewRetries(LogKind kind) throws Exception {
     try (var fixture = new LogFixture(kind)) {
       EventStore store = EventStore.over(fixture.newLog(), EVENTS);
       long last = order(store.log(), 1);
@@ -101,7 +101,7 @@ class ParallelWorkersIT {
   }
 
   @Test
-  void twoWorkersDoNotQueueInAPoolOfTwo() throws Exception {
+  void workersLimitTheirConcurrentRequestsToASmallConnectionPool() throws Exception {
     var borrowers = new AtomicInteger();
     var maxBorrowers = new AtomicInteger();
     try (var fixture = new LogFixture(LogKind.POSTGRES)) {
@@ -129,8 +129,8 @@ class ParallelWorkersIT {
       handle(store, CALLS, last, (event, call) -> store.handle("ledger-1", ledger, event));
       awaitNumbers(store, 2 * CALLS);
     }
-    // One read and one append of the calls, LISTEN, this thread, and each worker's lease, page and
-    // lag.
+    // The parallel calls share one read and one append. LISTEN and this thread need one connection
+    // each, and each worker needs three: for its lease, its next page and its lag.
     assertThat(maxBorrowers.get()).isLessThanOrEqualTo(10);
   }
 

@@ -38,7 +38,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Snapshots give the state that the events would give, or the read fails, on every kind of log. */
+/**
+ * A read from a snapshot either returns the same state as a full replay or fails, on every kind of
+ * log. A snapshot is the "only copy" of a state once its events have been removed.
+ */
 @SuppressWarnings("NullAway.Init") // JUnit calls start first.
 @ParameterizedClass
 @EnumSource(
@@ -207,7 +210,7 @@ class SnapshotContractIT {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3})
-  void theOnlyCopySurvivesTruncationsAndScavenges(int before) {
+  void aSnapshotSurvivesTheTruncationAndScavengeOfItsEvents(int before) {
     snapshotAndTruncate(before);
     assertThat(amount(euros.changed("Noted", 1, data -> {}), SUMS)).isEqualTo(7);
     assertThat(store.stateAt(stream, SUM, 2)).isEqualTo(new Sum(7));
@@ -248,7 +251,7 @@ class SnapshotContractIT {
   }
 
   @Test
-  void anOnlyCopyOfAnotherSchemaMustBeAccepted() {
+  void aSchemaChangeAfterTruncationRequiresExplicitSnapshotRecovery() {
     snapshotAndTruncate(2);
     pay(8);
     assertFails(store(euros, WALLETS), WALLET, "has the schema Sum.");
@@ -261,14 +264,14 @@ class SnapshotContractIT {
   }
 
   @Test
-  void anUnreadableOnlyCopyFailsTheCommand() {
+  void anUnreadableSnapshotOfATruncatedStreamFailsTheCommand() {
     snapshotAndTruncate(2);
     write(snapshotsIn(log).getLast().stream(), "Snapshot", "{}");
     assertFails(store, SUM, "cannot be read");
   }
 
   @Test
-  void retentionThatOutrunsTheSnapshotFailsTheCommand() {
+  void aCommandFailsIfRetentionRemovedEventsAfterTheSnapshot() {
     store.snapshot(stream, SUM);
     log.append(Append.limit(stream, 2));
     pay(8, 16);
@@ -279,9 +282,9 @@ class SnapshotContractIT {
   }
 
   @Test
-  void theOnlyCopySurvivesLimitsThatAreSetInTheMetadata() {
+  void aSnapshotSurvivesRetentionLimitsInStreamMetadata() {
     store.snapshot(stream, SUM);
-    if (log instanceof MemoryEventLog) { // It supports neither setting in a document.
+    if (log instanceof MemoryEventLog) { // It supports neither limit in stream metadata.
       log.truncate(stream, 3);
     } else {
       write("$$" + stream, "$metadata", "{}");
@@ -295,7 +298,7 @@ class SnapshotContractIT {
   }
 
   @Test
-  void aDeletedStreamBeginsAgainWithoutItsSnapshots() {
+  void aRecreatedStreamDoesNotUseItsOldSnapshots() {
     snapshotAndTruncate(3);
     log.delete(stream, ExpectedRevision.ANY);
     assertThat(amount(euros, SUMS)).isZero();
@@ -312,14 +315,14 @@ class SnapshotContractIT {
   }
 
   @Test
-  void aSnapshotOfOnlyTheRemainingEventsIsRebuilt() {
+  void aSnapshotFirstTakenAfterATruncationCanBeRebuilt() {
     log.truncate(stream, 1);
     assertThat(store.snapshot(stream, SUM)).isTrue();
     assertThat(amount(cents, SUMS)).isEqualTo(600);
   }
 
   @Test
-  void aSnapshotWithoutARecordIsDistrustedWhileItsEventsExist() {
+  void anUpcasterInvalidatesALegacySnapshotOnlyWhileItsEventsExist() {
     snapshotWithoutRecord(9);
     assertThat(amount(euros, SUMS)).isEqualTo(9);
     assertThat(amount(cents, SUMS)).isEqualTo(700);
@@ -336,7 +339,7 @@ class SnapshotContractIT {
   }
 
   @Test
-  void aSlowReaderDoesNotReplaceANewerOnlyCopy() {
+  void aSlowReaderDoesNotReplaceANewerSnapshotOfATruncatedStream() {
     store.snapshot(
         stream,
         sum(() -> {
@@ -371,7 +374,7 @@ class SnapshotContractIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "-second", "-third"})
-  void erasingAnySubjectErasesTheOnlyCopyAndItsArchive(String suffix) {
+  void erasingAnySubjectErasesATruncatedStreamsSnapshotAndItsArchive(String suffix) {
     payAs(stream + "-second", 8);
     store.snapshot(stream, SUM);
     payAs(stream + "-third", 16);

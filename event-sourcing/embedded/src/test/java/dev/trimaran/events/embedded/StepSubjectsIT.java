@@ -34,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Data subjects in the steps of processes, on every kind of log. */
+/** Tests erasing personal data from the steps of processes, on every kind of log. */
 @ParameterizedClass
 @EnumSource(
     value = LogKind.class,
@@ -150,7 +150,7 @@ class StepSubjectsIT {
   }
 
   @Test
-  void aCachedProcessExecutesItsReadableCommandsAndThenEnds() {
+  void aProcessErasedMidStepExecutesItsReadableCommandsAndEnds() {
     visit(new Remember(ADA), DUE);
     beforeCharge = () -> store.forget("c1");
     visit(new Send("card", new Charge()), new Send("card", new Charge()));
@@ -223,7 +223,7 @@ class StepSubjectsIT {
   }
 
   @Test
-  void aProcessStaysEndedWhenItsEndIsErased() throws Exception {
+  void erasingTheFinalStepDoesNotRestartAProcess() throws Exception {
     visit(new Send("mail", ADA), new End());
     store.forget("c1");
     LogFixture.scavenge(store.log());

@@ -106,7 +106,7 @@ class WorkerContractIT {
 
   @ParameterizedTest
   @EnumSource
-  void stopsAfterTheLogHasLostItsTailAndMissesNothingAfterTheRemedy(Kind kind) throws Exception {
+  void stopsWhenTheLogLosesEventsAndCatchesUpAfterARestartOrReset(Kind kind) throws Exception {
     var worker = start(kind, text -> {});
     write(log, "a1");
     awaitHandled(kind, "a1");
@@ -129,7 +129,7 @@ class WorkerContractIT {
 
   @ParameterizedTest
   @EnumSource
-  void savesWithinAPageAndKeepsItsLeaseWhileCallsAreSlow(Kind kind) throws Exception {
+  void checkpointsWithinAPageAndKeepsItsLeaseWhileCallsAreSlow(Kind kind) throws Exception {
     long first = write(log, "a1");
     write(log, "b1");
     start(

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimaran.events.embedded.LogFixture;
 import dev.trimaran.events.embedded.LogKind;
 
-/** The costs of one operation after a history of N and of 10 N. */
+/** The costs of one operation after N events and after 10 N events. */
 record HistoryGrowth(String name, Cost small, Cost large) {
 
   /** Allows for a few polls and lease renewals of background threads. */

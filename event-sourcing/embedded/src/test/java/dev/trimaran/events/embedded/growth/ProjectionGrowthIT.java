@@ -23,7 +23,7 @@ import javax.sql.DataSource;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The rows of the growth test for projections. They share one history, which is slow to write. */
+/** Tests how the costs of projections grow. The cases share one history, which is slow to write. */
 final class ProjectionGrowthIT {
   record Founded() {}
 
@@ -125,8 +125,8 @@ final class ProjectionGrowthIT {
   }
 
   /**
-   * An inline projection loads as any owner does, but has no background reads that would be
-   * counted.
+   * Runs the projection inline. It loads its state as usual, but makes no background reads that
+   * would be counted.
    */
   private static void run(Projector projector, Projection projection, long last)
       throws InterruptedException {

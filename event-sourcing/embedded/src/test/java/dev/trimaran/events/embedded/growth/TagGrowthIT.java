@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A decision over tags reads the events that match, and a start reads only a sample. */
+/** A decision over tags reads only matching events, and startup reads only a sample of the log. */
 class TagGrowthIT {
   record Booked(int seat) {}
 
@@ -35,7 +35,7 @@ class TagGrowthIT {
   private static final Decider<Booked, Integer, Booked> COUNT =
       Decider.of(0, (booking, count) -> List.of(booking), (count, booked) -> count + 1);
 
-  /** The sample reads the index for ten places, which overlap in a small log. */
+  /** The sample reads ten ranges of the index, which overlap in a small log. */
   private static final Cost SAMPLE_SLACK = new Cost(30, 32_768, 10, 0);
 
   private static void write(EventLog log, int history) {

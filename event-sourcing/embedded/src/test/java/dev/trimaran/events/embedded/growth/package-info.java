@@ -1,6 +1,6 @@
 /**
- * Checks that the toolkit's work follows what is open or new, not the length of the history. Each
- * test runs an operation after N and after 10 N events, on every kind of log, and prints the
+ * Checks that the toolkit's cost depends on pending and new work, not on the length of the history.
+ * Each test runs an operation after N and after 10 N events, on every kind of log, and prints the
  * counts.
  */
 @NullMarked

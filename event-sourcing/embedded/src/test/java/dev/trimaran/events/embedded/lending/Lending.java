@@ -32,7 +32,7 @@ final class Lending {
   static final Duration PERIOD = Duration.ofSeconds(2);
   private static final Duration LEASE = Duration.ofSeconds(2);
 
-  /** More than the connections of a pool. */
+  /** Exceeds the size of a connection pool. */
   private static final int CONCURRENCY = 16;
 
   sealed interface Event {
@@ -43,7 +43,10 @@ final class Lending {
 
   record Returned(String loan) implements Event {}
 
-  /** The lease does not tell who decided: release 0.4.0 fires deadlines after it has lost it. */
+  /**
+   * Records which release issued the fine. The lease does not show that, because release 0.4.0
+   * still fires deadlines after it has lost the lease.
+   */
   record Fined(String loan, boolean byEarlierRelease) implements Event {}
 
   /** A process screens a loan before it can fine it, so only a repeated command finds a fine. */

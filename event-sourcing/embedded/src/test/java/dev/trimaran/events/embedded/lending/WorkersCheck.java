@@ -180,7 +180,7 @@ final class WorkersCheck implements AutoCloseable {
                 .map(RecordedEvent::created)
                 .findFirst()
                 .orElse(Instant.MAX);
-        // The second step is that of the return or of the deadline.
+        // The process takes its second step when the item is returned or the deadline fires.
         Await.until(
             loan + " is decided",
             () -> store.log().read(Read.stream("process:fines-" + loan).upToDate()).last() >= 1);
@@ -206,7 +206,7 @@ final class WorkersCheck implements AutoCloseable {
         "  %s: %s loans, %s fines, %s of them wrongly%n", phase, loans - first, fines, wrongFines);
   }
 
-  /** Only the earlier release may repeat a finished command, and not one of a previous phase. */
+  /** Only the earlier release may repeat a finished command, and only within the same phase. */
   private void checkRepeatedCommands(int firstOfPhase) {
     for (int i = 0; i < loans; i++) {
       for (Object event : store.read("loan-" + i)) {
