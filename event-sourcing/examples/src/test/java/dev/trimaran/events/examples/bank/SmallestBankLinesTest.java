@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** The smallest bank stays small, and the manual shows it as it is. */
+/** Checks the size of the smallest bank example, and that the manual shows its current code. */
 class SmallestBankLinesTest {
 
   private static final int LINES = 60;

@@ -16,7 +16,7 @@ class ToolkitsComparedTest {
 
   private static final Path TOOLKITS = Path.of("../../testing/benchmarks/src/toolkits");
 
-  /** What a file imports from a toolkit: one name a line in Java, a list in TypeScript. */
+  /** Matches the names imported from a toolkit: one per line in Java, a list in TypeScript. */
   private static final Pattern NAMES =
       Pattern.compile(
           "import (?:dev\\.trimaran|org\\.axonframework|org\\.occurrent)\\.\\S+;"
