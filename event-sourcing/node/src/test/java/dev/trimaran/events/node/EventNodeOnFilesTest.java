@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The largest and the smallest events, on real files and sockets. */
+/** Tests the largest and the smallest events on real files and sockets. */
 class EventNodeOnFilesTest {
 
   private static final int LARGEST = EventLimits.DEFAULTS.eventBytes();

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An event store whose tables have reached their memory limit. */
+/** Tests an event store whose tables have reached their memory limit. */
 @Tag("slow")
 class FullTablesTest {
 
@@ -87,7 +87,7 @@ class FullTablesTest {
         null);
   }
 
-  /** Fills the room or the reserve that streams with this prefix may use, to the last stream. */
+  /** Creates streams with this prefix until the memory available to them is exhausted. */
   private void fill(EventNode node, String prefix) {
     for (int count = 1 << 13; count > 0; count /= 2) {
       node.writer().write(newStreams(prefix, count)).exceptionally(failure -> null).join();
@@ -163,7 +163,7 @@ class FullTablesTest {
   }
 
   @Test
-  void opensWithASmallerShareAndGrowsAgainWithALargerShare() throws IOException {
+  void startsWithLessMemoryAndGrowsItsTablesAgainWithMoreMemory() throws IOException {
     long bytes;
     try (NodeOnFiles running = start(SHARE)) {
       write(running.node(), append("a", event("t", DATA, "k:1")));
@@ -183,7 +183,7 @@ class FullTablesTest {
   }
 
   @Test
-  void theMemberWithTheSmallestShareSetsTheLimit() throws IOException {
+  void theMemberWithTheLeastMemorySetsTheTableLimit() throws IOException {
     NodeId two = new NodeId(2);
     var members = NodeOnFiles.addresses(ONE, two);
     var address = new NodeAddress("127.0.0.1", 1);
@@ -234,7 +234,7 @@ class FullTablesTest {
   }
 
   @Test
-  void rejectsMetadataWhoseTreeDoesNotFit() throws IOException {
+  void rejectsMetadataThatNeedsTooMuchMemoryToParse() throws IOException {
     try (NodeOnFiles running = start(SHARE)) {
       byte[] json = ("{\"a\":[" + "{},".repeat(100_000) + "0]}").getBytes(UTF_8);
 
@@ -247,7 +247,7 @@ class FullTablesTest {
   }
 
   @Test
-  void farBeyondTheLimitItRejectsPlainAppendsButAcceptsDeletions() throws IOException {
+  void aNodeFarAboveItsMemoryLimitRejectsAppendsButAcceptsDeletions() throws IOException {
     try (NodeOnFiles running = start(SHARE)) {
       EventNode node = running.node();
       write(node, append("a", event("t", DATA)));

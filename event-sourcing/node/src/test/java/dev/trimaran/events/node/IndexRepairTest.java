@@ -62,7 +62,7 @@ class IndexRepairTest {
     }
   }
 
-  /** All events, stream by stream. */
+  /** Returns all events, stream by stream. */
   private static List<RecordedEvent> all(EventNode node) throws IOException {
     List<RecordedEvent> all = new ArrayList<>();
     for (int i = 0; i < 7; i++) {
@@ -77,7 +77,7 @@ class IndexRepairTest {
         .toList();
   }
 
-  /** In the first block, where the runs of streams are. */
+  /** Flips a bit in the first block, which holds the index entries of streams. */
   private static void flip(Path file) throws IOException {
     try (FileChannel channel =
         FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Small reads inside a log entry of 4 MB. */
+/** Tests small reads inside a log entry of 4 MB. */
 @Tag("slow")
 class LargeEntriesTest {
 
@@ -97,7 +97,7 @@ class LargeEntriesTest {
   }
 
   @Test
-  void aPageNeedsOnlyItsOwnMemory() throws IOException {
+  void readingAPageDoesNotNeedMemoryForTheWholeEntry() throws IOException {
     readInPages();
     node.index().evictRecent(Long.MAX_VALUE);
     readInPages();

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 public record NodeOnFiles(RealWorld real, RaftGroups groups, EventNode node)
     implements AutoCloseable {
 
-  /** A frame holds one of the largest events, not two. */
+  /** A frame has room for only one event of the maximum size. */
   private static final NetworkLimits NETWORK = NetworkLimits.DEFAULT.withSizes(20 << 20, 64 << 20);
 
   /** Starts the only member of a cluster. */

@@ -8,12 +8,12 @@ import dev.trimaran.raft.node.RaftGroups;
 import java.io.IOException;
 import java.util.Set;
 
-/** Starts nodes in which known bugs are switched on, which no configuration can do. */
+/** Starts nodes with planted bugs, which cannot be enabled through configuration. */
 public final class PlantedEventNode {
 
   private PlantedEventNode() {}
 
-  /** As {@link EventNode#start}. */
+  /** Like {@link EventNode#start}, but with planted bugs. */
   public static EventNode start(
       RaftGroups groups, World world, EventNodeConfig config, Set<PlantedBug> bugs)
       throws IOException {

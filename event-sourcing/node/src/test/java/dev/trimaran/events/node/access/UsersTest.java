@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Accounts as nodes with different settings see them. */
+/** Tests user accounts on nodes with different settings. */
 final class UsersTest {
   private NodeOnFiles running;
   private final SeededRandomness ids = new SeededRandomness(1);

@@ -62,7 +62,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** One node on real files behind a loopback port, with the services of clients and operators. */
+/** One node on real files, which serves the client and operator APIs on a loopback port. */
 final class ApiFixture implements AutoCloseable {
 
   static final EventLimits LIMITS = new EventLimits(1 << 20, 4 << 20, 10_000, 64 << 10, 8, 100_000);
@@ -88,7 +88,7 @@ final class ApiFixture implements AutoCloseable {
   /** The streams that groups currently fail to read. */
   volatile Predicate<String> unreadable = unused -> false;
 
-  /** Messages that services gave to gRPC, of all calls. */
+  /** The number of messages that the services have passed to gRPC, across all calls. */
   final AtomicInteger sent = new AtomicInteger();
 
   /** The thread that passed the latest message to gRPC. */

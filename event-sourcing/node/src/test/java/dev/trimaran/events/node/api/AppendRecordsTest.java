@@ -34,7 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code AppendRecords} over one node. */
+/** Tests {@code AppendRecords} on one node. */
 final class AppendRecordsTest {
 
   @TempDir private Path directory;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code AppendSession} over one node. */
+/** Tests {@code AppendSession} on one node. */
 final class AppendSessionTest {
 
   @TempDir private Path directory;
@@ -59,7 +59,7 @@ final class AppendSessionTest {
   }
 
   @Test
-  void oneConflictRefusesTheSession() throws IOException {
+  void oneConflictRejectsTheWholeSession() throws IOException {
     AppendRequest b = fixture.request("b", 1).toBuilder().setExpectedRevision(7).build();
     StreamRevisionConflictErrorDetails conflict =
         details(

@@ -117,7 +117,7 @@ class BackupServiceTest {
     };
   }
 
-  /** Takes the data of every other event out of the oldest segment. */
+  /** Removes the payload of every second event from the oldest segment. */
   private static void scavenge(EventNode node) throws IOException {
     LogRewriter rewriter = node.raft().rewriter();
     LogRewriter.FullSegment oldest = rewriter.segments().getFirst();
@@ -159,7 +159,7 @@ class BackupServiceTest {
     }
   }
 
-  /** Makes the directory of a new node; returns the position that the next event gets. */
+  /** Restores a backup into a new data directory, and returns the position of the next event. */
   private static long restore(Path backup, Path home) throws IOException {
     InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     NodeId id = new NodeId(1);

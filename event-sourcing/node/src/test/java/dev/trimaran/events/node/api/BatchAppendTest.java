@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code Streams.BatchAppend} over one node. */
+/** Tests {@code Streams.BatchAppend} on one node. */
 final class BatchAppendTest {
 
   private static final BatchAppendReq.Options ANY = options("a").setAny(Empty.newBuilder()).build();
@@ -129,7 +129,7 @@ final class BatchAppendTest {
   }
 
   @Test
-  void aThousandAppendsOfOneCallAreAllAnswered() throws IOException {
+  void respondsToEachOfAThousandAppendsInOneCall() throws IOException {
     StreamObserver<BatchAppendReq> call = call();
     int appends = 1_000;
     for (int i = 0; i < appends; i++) {
@@ -217,7 +217,7 @@ final class BatchAppendTest {
   }
 
   @Test
-  void anAppendBeyondTheLimitIsRefused() throws InvalidProtocolBufferException {
+  void rejectsAnOversizedAppend() throws InvalidProtocolBufferException {
     StreamObserver<BatchAppendReq> call = call();
     call.onNext(part(1, 0).setOptions(ANY).build());
     for (int i = 0; i < 5; i++) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A damaged index causes an error that lets clients retry later or on another node. */
 final class DamagedIndexTest {
 
-  /** More than the node keeps open. */
+  /** More segments than the node keeps open. */
   private static final int SEGMENTS = 8;
 
   @TempDir private Path directory;

@@ -191,7 +191,7 @@ final class GroupClients implements AutoCloseable {
       return response.getEvent();
     }
 
-    /** The next events, by their numbers. */
+    /** Returns the numbers of the next events. */
     List<Long> numbers(int count) {
       List<Long> numbers = new ArrayList<>();
       for (int i = 0; i < count; i++) {
@@ -233,7 +233,7 @@ final class GroupClients implements AutoCloseable {
     return kind == null ? "" : kind;
   }
 
-  /** What is beside the last checkpoint's place. */
+  /** Returns the metadata of the latest checkpoint event. */
   String checkpoint() {
     try {
       return node

@@ -17,7 +17,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Persistent subscriptions over the wire, on one node. */
+/** Tests persistent subscriptions through gRPC, on one node. */
 final class GroupsServiceTest extends GroupsCase {
 
   @Test
@@ -165,7 +165,7 @@ final class GroupsServiceTest extends GroupsCase {
     assertThat(first.getCommitPosition()).isEqualTo(6);
     consumer.ack(first);
     ReadResp.ReadEvent second = consumer.next();
-    // The settings of all groups are no group's own.
+    // The configuration stream is shared by all groups, so its events are delivered.
     ReadResp.ReadEvent settings = consumer.next();
     assertThat(settings.getEvent().getStreamIdentifier().getStreamName().toStringUtf8())
         .isEqualTo("$persistentSubscriptionConfig");

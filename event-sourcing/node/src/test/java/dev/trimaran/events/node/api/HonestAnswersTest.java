@@ -170,7 +170,7 @@ final class HonestAnswersTest {
   }
 
   @Test
-  void aFollowerDoesNotSayThatGroupsAreMissing() {
+  void aFollowerRejectsGroupQueriesWithTheLeadersAddress() {
     groups.node.leads = false;
     assertNotReady(this::list);
     assertNotReady(() -> groups.info("s"));
@@ -181,7 +181,7 @@ final class HonestAnswersTest {
   }
 
   @Test
-  void aListNeverLeavesOutAGroup() {
+  void listingGroupsFailsWhileAGroupIsUnreadable() {
     groups.node.unreadable = stream -> stream.endsWith("unreadable::g-checkpoint");
     groups.create("unreadable", GroupClients.settings());
     assertNotReady(this::list);
@@ -200,7 +200,7 @@ final class HonestAnswersTest {
   }
 
   @Test
-  void anUpdateDoesNotMoveTheEndWhereAGroupBegan() throws IOException {
+  void updatingAGroupThatStartedAtTheEndKeepsItsStartPosition() throws IOException {
     groups.append("tail", 2);
     var options =
         CreateReq.Options.newBuilder().setGroupName("g").setSettings(GroupClients.settings());
@@ -241,7 +241,7 @@ final class HonestAnswersTest {
   }
 
   @Test
-  void systemProjectionsRunExactlyIfTheirStreamsExist() {
+  void supportedSystemProjectionsAreRunningAndCannotBeDisabled() {
     var projections = ProjectionsGrpc.newBlockingStub(groups.node.channel);
     var all =
         StatisticsReq.newBuilder()

@@ -33,7 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Streams that were deleted, as KurrentDB's Java client sees them. */
+/** Tests deleted streams with KurrentDB's Java client. */
 final class KurrentDeletesTest extends KurrentCase {
 
   @Test
@@ -49,7 +49,7 @@ final class KurrentDeletesTest extends KurrentCase {
   }
 
   @Test
-  void metadataOfARevivedStreamCanBeWrittenBack() {
+  void metadataOfARecreatedStreamCanBeWrittenBack() {
     StreamMetadata metadata = new StreamMetadata();
     metadata.setCustomProperties(Map.of("owner", "me"));
     get(fixture.append("a", StreamState.any(), 0, 3));

@@ -22,7 +22,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** One node, and KurrentDB's own client of it. */
+/** One node with a connected KurrentDB Java client. */
 final class KurrentFixture implements AutoCloseable {
 
   final ApiFixture node;
@@ -79,7 +79,7 @@ final class KurrentFixture implements AutoCloseable {
     }
   }
 
-  /** An event whose id, type and data contain its number. */
+  /** Returns an event whose ID, type and data contain its number. */
   static EventData event(int number) {
     return EventData.builderAsJson(
             new UUID(7, number), "type-" + number % 3, ("{\"n\":" + number + "}").getBytes(UTF_8))
@@ -95,7 +95,7 @@ final class KurrentFixture implements AutoCloseable {
         stream, AppendToStreamOptions.get().streamState(expected), events(from, until).iterator());
   }
 
-  /** The numbers of events. */
+  /** Returns the number that each event was created with. */
   static List<Integer> numbers(List<ResolvedEvent> events) {
     return events.stream().map(KurrentFixture::number).toList();
   }
@@ -106,7 +106,7 @@ final class KurrentFixture implements AutoCloseable {
 
   @Override
   public void close() {
-    // The client waits five seconds for subscriptions that are open; the node ends them.
+    // The client's shutdown waits five seconds for open subscriptions, unless the node closes them.
     CompletableFuture<Void> closed = client.shutdown();
     node.close();
     get(closed);

@@ -97,7 +97,7 @@ final class KurrentGroupsTest {
         .checkpointAfterInMs(50);
   }
 
-  /** Some calls of the client have no type. */
+  /** Waits for a call for which the client returns a raw future. */
   private static void done(CompletableFuture<?> call) {
     KurrentFixture.get(call);
   }

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A scavenge on real files while KurrentDB's Java client appends, reads and follows. */
+/** Runs a scavenge on real files while KurrentDB's Java client appends, reads and subscribes. */
 final class KurrentScavengeTest {
 
   private static final int EVENTS = 4000;

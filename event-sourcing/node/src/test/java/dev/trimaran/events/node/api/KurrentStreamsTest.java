@@ -35,7 +35,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Appends, reads and deletes of KurrentDB's Java client. */
+/** Tests appends, reads and deletes with KurrentDB's Java client. */
 final class KurrentStreamsTest extends KurrentCase {
 
   private List<ResolvedEvent> read(String stream, ReadStreamOptions options) {
@@ -71,7 +71,7 @@ final class KurrentStreamsTest extends KurrentCase {
       WrongExpectedVersionException conflict =
           failure(fixture.append("a", expected, 5, 6), WrongExpectedVersionException.class);
       assertThat(conflict.getStreamName()).isEqualTo("a");
-      // The client takes an expectation of no stream for one of revision 0.
+      // The client reports an expected state of "no stream" as revision 0.
       assertThat(conflict.getExpectedState())
           .isEqualTo(
               expected.equals(StreamState.noStream()) ? StreamState.streamRevision(0) : expected);
@@ -87,7 +87,7 @@ final class KurrentStreamsTest extends KurrentCase {
   }
 
   @Test
-  void anAppendThatIsSentAgainIsWrittenOnce() {
+  void aRetriedAppendIsWrittenOnce() {
     WriteResult first = get(fixture.append("a", StreamState.noStream(), 0, 3));
     get(fixture.append("a", StreamState.any(), 3, 4));
     for (StreamState expected : List.of(StreamState.noStream(), StreamState.any())) {
@@ -138,7 +138,7 @@ final class KurrentStreamsTest extends KurrentCase {
   }
 
   @Test
-  void anEventBeyondTheLimitIsRefused() {
+  void rejectsAnOversizedEvent() {
     EventData large = EventData.builderAsBinary("large", new byte[(1 << 20) + 1]).build();
     StatusRuntimeException failure =
         failure(client.appendToStream("a", large), StatusRuntimeException.class);

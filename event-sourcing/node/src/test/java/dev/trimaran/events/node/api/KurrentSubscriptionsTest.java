@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Catch-up subscriptions of KurrentDB's Java client. */
+/** Tests catch-up subscriptions with KurrentDB's Java client. */
 final class KurrentSubscriptionsTest extends KurrentCase {
 
   /** Records the events and calls that it receives. */
@@ -179,7 +179,7 @@ final class KurrentSubscriptionsTest extends KurrentCase {
     assertThat(live.getPosition()).contains(new Position(7, 7));
   }
 
-  /** Like a client that has received more from another node than this one has applied. */
+  /** Simulates a client that was previously connected to a node that is further ahead. */
   @Test
   void subscribesAfterAPositionThatTheNodeHasNotAppliedYet() {
     append("a", 0, 3);

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What metadata and links mean for streams without events of their own. Tests share one node. */
+/** Tests metadata and links on streams without events of their own. Tests share one node. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class MetadataEffectsTest {
 
@@ -105,7 +105,7 @@ final class MetadataEffectsTest {
     failure(fixture.append("c", StreamState.any(), 0, 1), StreamDeletedException.class);
   }
 
-  /** Runs a write of another client between the node's look at the stream and its proposal. */
+  /** Runs another client's write after the node has read the stream, but before its proposal. */
   private void beforeNextWrite(Runnable other) {
     var first = new AtomicBoolean(true);
     fixture.node.writing(writer -> {
@@ -139,7 +139,7 @@ final class MetadataEffectsTest {
   }
 
   @Test
-  void metadataLimitsStreamsOfLinks() {
+  void retentionLimitsApplyToLinkStreams() {
     for (int i = 0; i < 20; i++) {
       write("limited-" + i % 2, "Limited", "{}", i < 17 ? 1 : Long.MAX_VALUE / 100_000);
     }
@@ -167,7 +167,7 @@ final class MetadataEffectsTest {
   }
 
   @Test
-  void limitsOnWhatIsReadByPositionAreRejected() {
+  void rejectsMaxCountOnTheAllStreamAndOnIndexes() {
     var limit = new StreamMetadata();
     limit.setMaxCount(1L);
     for (String name : List.of("$all", "$idx-ce-order")) {

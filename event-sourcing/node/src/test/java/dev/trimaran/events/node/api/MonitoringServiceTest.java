@@ -14,7 +14,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Statistics that are sent periodically. */
+/** Tests the call that streams statistics periodically. */
 final class MonitoringServiceTest {
 
   @TempDir private Path directory;

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** {@code $all} is read with a filter, which KurrentDB's Java client has for subscriptions only. */
+/** Tests filtered reads of {@code $all}. KurrentDB's Java client can filter only subscriptions. */
 final class ReadAllFilterTest extends KurrentCase {
 
   private static final Empty EMPTY = Empty.getDefaultInstance();

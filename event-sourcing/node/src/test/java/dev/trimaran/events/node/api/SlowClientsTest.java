@@ -252,7 +252,7 @@ final class SlowClientsTest {
   }
 
   @Test
-  void aReceivedAppendWaitsForTheMemoryOfItsCopies() {
+  void aReceivedAppendWaitsForMemoryToCopyItsEvents() {
     StreamObserver<AppendReq> call = append(LARGE);
     awaitHeld(1);
     try (var ignored = memory.exhaust(Purpose.KV_CALLS)) {

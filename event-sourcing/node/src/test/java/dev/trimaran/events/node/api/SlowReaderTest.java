@@ -36,7 +36,7 @@ final class SlowReaderTest {
   private static final int EVENTS = 200;
   private static final int BYTES = 100_000;
 
-  /** More than HTTP/2 and gRPC buffer, and a quarter of the total. */
+  /** Exceeds the buffers of HTTP/2 and gRPC, but is only a quarter of the total data. */
   private static final int MAX_UNDER_WAY = 5_000_000;
 
   @TempDir private Path directory;

@@ -24,14 +24,14 @@ final class PendingAppendTest {
   private final MemoryPool calls = account.pool(Purpose.EVENT_CALLS);
 
   @Test
-  void rejectsEventsWhoseCopiesWouldNotFit() {
+  void rejectsEventsIfThereIsNotEnoughMemoryToCopyThem() {
     assertThatThrownBy(() -> memory.newAppend().reserve(WORK_BYTES / 3))
         .isInstanceOf(BusyException.class);
     assertThat(calls.usedBytes()).isZero();
   }
 
   @Test
-  void aCanceledAppendStaysCountedUntilItsWriteEnds() {
+  void aCanceledAppendHoldsItsMemoryUntilItsWriteCompletes() {
     PendingAppend append = memory.newAppend();
     append.reserve(100_000);
     var write = new CompletableFuture<String>();

@@ -10,13 +10,15 @@ import dev.trimaran.events.core.model.CommandVersion;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Release 0.1.0 may lead next, and stops all groups if it rejects one definition. */
+/**
+ * A node of release 0.1.0 may become the leader, and stops all groups if it rejects one definition.
+ */
 final class GroupDocumentsTest {
 
   private static final GroupKey KEY = new GroupKey("$all", "g");
 
   @Test
-  void theStoredMinimumOfACheckpointNeverExceedsItsMaximum() {
+  void theStoredMinCheckpointCountIsCappedAtTheMaximum() {
     var settings =
         new GroupSettings(
             false, 0, false, 0, 0, 500, 20, 500, 0, 10, 1, 0, ConsumerStrategy.ROUND_ROBIN);

@@ -22,7 +22,10 @@ final class NameKeyTest {
   private static final NodeId ONE = new NodeId(1);
   private static final NodeId TWO = new NodeId(2);
 
-  /** What the server starts with: two clusters may have one id, as each may be told to clients. */
+  /**
+   * The server's default key generator. A key must not depend on the cluster ID, which is neither
+   * unique nor secret.
+   */
   private final Supplier<SipHash> drawn =
       EventNodeConfig.of(RaftNodeConfig.of(ONE, 9, Set.of(ONE, TWO))).hash();
 

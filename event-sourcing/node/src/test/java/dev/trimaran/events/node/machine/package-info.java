@@ -1,4 +1,4 @@
-/** Tests of the machine's own files. */
+/** Tests of the state machine's files. */
 @NullMarked
 package dev.trimaran.events.node.machine;
 

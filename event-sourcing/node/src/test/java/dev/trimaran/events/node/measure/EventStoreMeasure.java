@@ -33,8 +33,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 
 /**
- * What a node of many events takes to start, in memory, and to be read. Not a test; run by hand,
- * each step in a process of its own:
+ * Measures the startup time, memory use and read speed of a node with many events. Run it manually,
+ * with each step in a separate process:
  *
  * <pre>
  *   EventStoreMeasure load DIRECTORY EVENTS STREAMS     events of 256 bytes, -Dbatch=20 a command

@@ -43,8 +43,8 @@ import org.junit.jupiter.api.io.TempDir;
  *   .ci/tests event-sourcing/node ScavengeMeasure -Devents=200000 -Dbytes=1000 -Drate=64
  * </pre>
  *
- * <p>Events of so many bytes, 20 a command, 100 for each stream, of which each keeps its last 20;
- * so many megabytes of the log a second at most, 0 for no limit.
+ * <p>{@code bytes} is the size of an event. Each command has 20 events, and each stream keeps the
+ * last 20 of its 100 events. {@code rate} is the maximum in MB of log per second, or 0 for none.
  */
 final class ScavengeMeasure {
 

@@ -99,7 +99,7 @@ class HiddenPermissionsTest {
   }
 
   @Test
-  void metadataThatRestrictsNobodyKeepsTheDefaultAcl() throws IOException {
+  void metadataWithoutACustomAclKeepsTheDefaultAcl() throws IOException {
     for (String json : List.of("", "{'$acl':null}", "{'$acl':'$userStreamAcl'}", "{'$tb':'x'}")) {
       fixture.metadata("news", json.replace('\'', '"'));
       fixture.publish();

@@ -7,14 +7,14 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A committed log in memory; counts how often it is read. */
+/** A committed log in memory that counts its reads. */
 final class MemoryLog implements LogReader {
 
   private final List<Entry> entries = new ArrayList<>();
   int reads;
   int entriesRead;
 
-  /** Appends a command in the form of the log; returns its index. */
+  /** Appends an encoded command, and returns its log index. */
   synchronized long append(byte[] command) {
     long index = entries.size() + 1L;
     entries.add(new Entry(index, 1, EntryKind.COMMAND, data(index, command)));
@@ -25,7 +25,7 @@ final class MemoryLog implements LogReader {
     entries.add(Entry.noop(entries.size() + 1L, 1));
   }
 
-  /** As a scavenge does. */
+  /** Replaces an entry, as a scavenge does. */
   synchronized void replace(long index, byte[] command) {
     entries.set((int) index - 1, new Entry(index, 1, EntryKind.COMMAND, data(index, command)));
   }

@@ -28,7 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
-/** A machine, its index and a reader, and all events that were recorded. */
+/** A state machine with its index, a reader, and a list of all recorded events. */
 final class ReaderFixture {
 
   final Simulation simulation;
@@ -38,7 +38,7 @@ final class ReaderFixture {
   final LogEventReader reader;
   final List<RecordedEvent> events = new ArrayList<>();
 
-  /** For each event, its entry. */
+  /** The log index of each event. */
   final List<Long> entries = new ArrayList<>();
 
   final List<EventCommand> commands = new ArrayList<>();
@@ -86,7 +86,7 @@ final class ReaderFixture {
             List.of()));
   }
 
-  /** Applies without publication. */
+  /** Applies a command without publishing its events to readers. */
   CommandResult apply(EventCommand command) {
     byte[] bytes = CommandCodec.encode(command);
     long entry = log.append(bytes);

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One node on real files, with real threads. */
+/** Tests reads on one node with real files and threads. */
 final class ReaderOnFilesTest {
 
   private static final NodeId NODE = new NodeId(1);

@@ -112,7 +112,7 @@ final class ReaderPropertyTest {
       default -> fixture.append(stream, events());
     }
     while (fixture.commands.size() < fixture.log.lastIndex()) {
-      fixture.commands.add(NOTHING); // no-ops of the log
+      fixture.commands.add(NOTHING); // no-op log entries
     }
     if (random.nextInt(200) == 0) {
       fixture.apply(
@@ -203,7 +203,7 @@ final class ReaderPropertyTest {
     assertThat(at).isEqualTo(forwards ? Math.max(from, size) : -1);
   }
 
-  /** One page of a read that goes by positions. */
+  /** Reads one page, starting at a position. */
   private interface Pages {
     AllPage read(long from, int maxEvents, int maxBytes) throws IOException;
   }
@@ -314,7 +314,7 @@ final class ReaderPropertyTest {
         forwards
             ? targets.subList(edge, targets.size())
             : targets.subList(0, (int) Math.min(from + 1, targets.size()));
-    boolean streams = name.equals("$streams"); // which go on without their first events
+    boolean streams = name.equals("$streams"); // keeps links to scavenged events
     expected = expected.stream().filter(event -> streams || isLeft(event)).toList();
     assertThat(read).isEqualTo(forwards ? expected : expected.reversed());
   }

@@ -22,7 +22,7 @@ final class ReadersFailuresTest {
 
   private final ReaderFixture fixture = new ReaderFixture(1, 8, 0, Hashes::stream);
 
-  /** Twenty events, one each second; another stream between them. */
+  /** Writes twenty events, one per second, interleaved with the events of another stream. */
   private void twenty() {
     for (int i = 0; i < 20; i++) {
       fixture.now += 1000;

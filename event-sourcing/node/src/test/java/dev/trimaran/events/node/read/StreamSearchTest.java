@@ -39,7 +39,7 @@ class StreamSearchTest {
   }
 
   /** Records each search for a stream. */
-  @SuppressWarnings("unchecked") // one that is in memory fails in no way
+  @SuppressWarnings("unchecked") // an in-memory segment throws no checked exception
   private Segment<IOException> noting(int number, OpenSegment events) {
     return (Segment<IOException>)
         Proxy.newProxyInstance(

@@ -4,21 +4,21 @@ import dev.trimaran.events.core.model.CommandResult.Written;
 import dev.trimaran.events.core.model.EventCommand;
 import org.jspecify.annotations.Nullable;
 
-/** A command that a client sends until it is answered. */
+/** A command that a client retries until it receives a response. */
 final class Attempt {
 
   final EventCommand command;
 
-  /** How often it was sent. */
+  /** The number of times that the command was sent. */
   int sent;
 
   /** The attempt whose response the client is waiting for. */
   int awaited;
 
-  /** It may have taken effect without the client's knowing. */
+  /** Whether an earlier attempt had an unknown outcome. */
   boolean unsure;
 
-  /** An answer that was lost on its way. */
+  /** The result from a response that was lost. */
   @Nullable Written lost;
 
   Attempt(EventCommand command) {

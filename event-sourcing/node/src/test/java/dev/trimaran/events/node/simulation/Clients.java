@@ -43,7 +43,7 @@ final class Clients {
     this.commands = new Commands(random);
   }
 
-  /** Begins with a new command. */
+  /** Sends a new command. */
   void begin() {
     EventNode node = any();
     if (node != null) {
@@ -135,7 +135,7 @@ final class Clients {
     readElsewhere(written);
   }
 
-  /** Without the guards, whose result has the present revision. */
+  /** Omits streams that were only checked, because their results hold the current revision. */
   private static List<CommandResult.StreamRevisions> gaveEvents(Written written) {
     return written.written().stream().filter(each -> each.first() >= 0).toList();
   }

@@ -24,7 +24,7 @@ final class Commands {
   private static final int STREAMS = 8;
   private static final int TAGS = 3;
 
-  /** Of streams that have a limit. */
+  /** The {@code $maxCount} of streams that have a limit. */
   static final int MAX_COUNT = 4;
 
   private static final String LIMITED = "{\"$maxCount\":" + MAX_COUNT + ",\"own\":\"words\"}";
@@ -84,7 +84,7 @@ final class Commands {
     writes.add(write(node, stream(first), events(id, 1 + random.nextInt(2))));
     writes.add(write(node, stream(first + 1), events(id, 1)));
     writes.add(write(node, ended(), events(id, random.nextInt(2))));
-    if (random.nextInt(3) == 0) { // the first stream once more, between others
+    if (random.nextInt(3) == 0) { // write to the first stream again
       writes.add(new StreamAppend(stream(first), ExpectedRevision.ANY, events(id + 5, 2)));
     }
     return writes;

@@ -248,7 +248,7 @@ final class EventCluster {
     return future.join();
   }
 
-  /** A leader that may be written to. */
+  /** Waits for a leader that accepts writes. */
   EventNode leader() {
     await(() -> currentLeader() != null);
     return Objects.requireNonNull(currentLeader());
@@ -263,7 +263,7 @@ final class EventCluster {
     return IDS.stream().filter(id -> !id.equals(leader)).findFirst().orElseThrow();
   }
 
-  /** An event of 1000 bytes for a stream. */
+  /** Returns a command that appends an event of 1000 bytes. */
   static EventCommand event(String stream, long id) {
     return event(stream, id, 1000);
   }
@@ -319,7 +319,7 @@ final class EventCluster {
         .toList();
   }
 
-  /** Bytes of the log of a node that belong to full segments. */
+  /** Returns the total size of a node's log files. */
   long logBytes(NodeId id) {
     return simulation.disk(id).paths().stream()
         .filter(path -> path.endsWith(".wal"))
@@ -327,7 +327,7 @@ final class EventCluster {
         .sum();
   }
 
-  /** Whether an event is one that scavenges themselves write. */
+  /** Whether a scavenge wrote the event. */
   static boolean isOfScavenges(RecordedEvent event) {
     return event.stream().startsWith("$scavenges") || event.stream().equals(ScavengePoint.STREAM);
   }

@@ -63,7 +63,7 @@ class EventClusterSimulationTest {
     SeedRunner.run(Seeds.first(), Seeds.count(SEEDS), simulation -> run(simulation, Set.of(), 150));
   }
 
-  /** The control of the bug hunt. By default, it has the same seeds and rounds. */
+  /** The control for the planted bug test. By default, it uses the same seeds and rounds. */
   @Test
   @Tag("slow")
   @Tag("seeded")
@@ -138,7 +138,8 @@ class EventClusterSimulationTest {
       simulation.run(Duration.ofMillis(faults.draw(() -> random.nextInt(150))));
       requireSound(simulation, clients);
       follow(cluster, followers, random);
-      // The others can lag for a whole run. This one passes from history to live in every round.
+      // The other subscribers can lag for a whole run. This subscriber switches from catch-up to
+      // live events in every round.
       reconnecting.reconnect();
       cluster.running().forEach(node -> reconnecting.read(node, Integer.MAX_VALUE));
       if (round % 7 == 0) { // rare, so streams are recreated in between

@@ -157,7 +157,7 @@ class EventStoreFailuresTest {
 
   /** The new leader returns the events that the crashed leader acknowledged. */
   @Test
-  void ownWritesAreReadAfterAFailover() {
+  void aClientReadsItsOwnWritesAfterAFailover() {
     EventNode old = leader();
     write(old, append(ExpectedRevision.NO_STREAM, 1));
     cluster.crash(old.raft().view().self());

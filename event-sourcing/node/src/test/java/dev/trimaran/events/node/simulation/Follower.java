@@ -40,7 +40,7 @@ final class Follower implements SubscriptionSink {
     this.subscription = new AllSubscription(-1, filter, 10, bugs);
   }
 
-  /** The connection was lost. */
+  /** Simulates a lost connection. */
   void reconnect() {
     subscription = new AllSubscription(seen, filter, 10, bugs);
   }

@@ -58,7 +58,7 @@ final class GroupsOnNode implements AutoCloseable {
                 new CallMemory(node.memory(), new SystemClock())));
   }
 
-  /** The groups learn whether their node leads now. */
+  /** Makes the groups check whether their node is the leader. */
   void look() {
     seen = node.raft().view();
   }
@@ -150,7 +150,7 @@ final class GroupsOnNode implements AutoCloseable {
       return event.place();
     }
 
-    /** Why the call ended. */
+    /** Returns the reason why the call was closed. */
     CloseReason end() throws Exception {
       return end.get(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }

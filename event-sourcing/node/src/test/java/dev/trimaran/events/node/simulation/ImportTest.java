@@ -112,7 +112,7 @@ class ImportTest {
   }
 
   @Test
-  void invalidEventsAreNamed() {
+  void rejectsAnInvalidEventWithItsStreamAndRevision() {
     EventWriter writer = cluster.leader().writer();
     for (ImportedEvent invalid :
         List.of(
@@ -127,7 +127,7 @@ class ImportTest {
   }
 
   @Test
-  void theFirstImportRequiresEveryMemberToReadIt() throws IOException {
+  void theFirstImportRequiresAllMembersToSupportImports() throws IOException {
     NodeId follower = cluster.follower();
     cluster
         .node(follower)

@@ -17,7 +17,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Nodes write a new version of commands once every member reads it, and from then on. */
+/** Nodes switch permanently to a new command version once every member supports it. */
 class RollingUpgradeTest {
 
   private static final NodeId FIRST = EventCluster.IDS.getFirst();
@@ -26,7 +26,7 @@ class RollingUpgradeTest {
   private final EventCluster cluster = EventCluster.started(1);
   private long ids;
 
-  /** The version in which a node writes a command after a while. */
+  /** Waits five seconds, writes a command through the node, and returns the command's version. */
   private int written(NodeId by) throws IOException {
     cluster.simulation.run(Duration.ofSeconds(5));
     EventNode node = cluster.node(by);
@@ -35,7 +35,7 @@ class RollingUpgradeTest {
     return CommandCodec.version(LogReader.command(log.read(log.lastIndex())));
   }
 
-  /** It responds to every request with its address. */
+  /** Simulates the first release, which responds to every request with its address. */
   private void isOfTheFirstRelease(NodeId id) {
     cluster
         .node(id)
@@ -75,7 +75,7 @@ class RollingUpgradeTest {
         .isInstanceOf(CommandResult.Written.class);
   }
 
-  /** All members had responded, and nothing has been written since. */
+  /** All members have reported the new version, but no command has used it yet. */
   @Test
   void anUpgradeCanBeRolledBackBeforeTheFirstNewCommand() throws IOException {
     cluster.simulation.run(Duration.ofSeconds(5));

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Subscribes to a stream that is truncated, deleted and written again meanwhile. Each time it
- * receives all visible events after the last one that it has received, and no others.
+ * Subscribes to a stream that is concurrently truncated, deleted and recreated. Each read must
+ * return exactly the visible events after the last event received.
  */
 final class StreamFollower implements SubscriptionSink {
 
@@ -31,7 +31,7 @@ final class StreamFollower implements SubscriptionSink {
     this.subscription = new StreamSubscription(-1, bugs);
   }
 
-  /** Reads to the end of the stream, as a node has it. */
+  /** Reads to the end of the stream on the given node. */
   void read(EventNode node) {
     List<Long> shown = page(node, 10_000).events().stream().map(RecordedEvent::revision).toList();
     received.clear();

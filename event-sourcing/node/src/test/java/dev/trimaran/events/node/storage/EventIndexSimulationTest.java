@@ -33,7 +33,7 @@ final class EventIndexSimulationTest {
   private static final int SEGMENT = 100;
   private static final IndexConfig CONFIG = new IndexConfig(5, SEGMENT, 4096, 3, 0, Hashes::stream);
 
-  /** What a checkpoint of the machine holds. */
+  /** The contents of a state machine checkpoint. */
   private record Checkpoint(long events, byte[] index) {}
 
   private final List<IOException> failures = new ArrayList<>();

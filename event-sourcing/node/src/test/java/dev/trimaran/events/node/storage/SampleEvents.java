@@ -7,7 +7,7 @@ import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.RecordedEvent;
 import java.util.List;
 
-/** Events whose every property follows from their position: two for each entry of the log. */
+/** Events that are derived entirely from their position. Each log entry has two events. */
 final class SampleEvents {
 
   static final int STREAMS = 7;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** Exports keys to a slow client. */
 class KeyExportTest {
 
-  /** Takes one message, and the others on request. */
+  /** Accepts one message at first, and further messages on request. */
   private static final class SlowObserver extends SilentObserver<SubjectKey> {
 
     private final List<SubjectKey> taken = new CopyOnWriteArrayList<>();

@@ -49,7 +49,7 @@ class VaultOnFilesTest {
     }
   }
 
-  /** One of two nodes. */
+  /** Starts one member of a two-node cluster. */
   private Running start(NodeId id, Duration timeout, String... masterKeys) throws IOException {
     RealWorld real = NodeOnFiles.openWorld(directory.resolve("n" + id), id, members);
     RaftGroups groups = RaftGroups.open(real.world());
@@ -75,13 +75,15 @@ class VaultOnFilesTest {
           return true;
         }
       } catch (NoSuchFileException e) {
-        // It was dropped meanwhile.
+        // The file was deleted concurrently.
       }
     }
     return false;
   }
 
-  /** With millions of subjects the next snapshot is due after hundreds of megabytes. */
+  /**
+   * With millions of subjects, the next snapshot is due only after hundreds of megabytes of log.
+   */
   @Test
   void removesAnErasedKeyFromDiskEvenIfNoSnapshotIsDue() throws IOException {
     KeyPurge erasure = new KeyPurge();

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** Keys, envelopes and the machine that keeps them. */
+/** Tests keys, encrypted envelopes, and the state machine that stores the keys. */
 class VaultTest {
 
   private static final String FIRST = "0a".repeat(32);
