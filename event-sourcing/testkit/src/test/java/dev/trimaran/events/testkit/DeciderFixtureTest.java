@@ -6,7 +6,7 @@ import dev.trimaran.events.toolkit.decider.Decider;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A fixture accepts true expectations, and describes failed ones readably. */
+/** The fixture passes if an expectation holds, and otherwise fails with a readable message. */
 class DeciderFixtureTest {
 
   sealed interface Happened {

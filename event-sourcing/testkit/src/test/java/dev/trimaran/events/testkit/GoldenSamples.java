@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Events whose notation has changed between releases. Run this file with the jars of a release on
- * the class path to write that release's golden files into a directory.
+ * Events whose serialized form has changed between releases. Run this file with the jars of a
+ * release on the class path to write that release's golden files into a directory.
  */
 final class GoldenSamples {
 

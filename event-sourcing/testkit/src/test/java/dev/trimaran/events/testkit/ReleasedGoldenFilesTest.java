@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.module.SimpleModule;
 
-/** Golden files that a release wrote keep passing, and keep noticing real changes. */
+/** Golden files from earlier releases must still pass, and still detect real changes. */
 @ParameterizedClass
 @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0"})
 @Tag("slow")

@@ -195,7 +195,7 @@ class PostgresAdministrationIT {
   }
 
   @Test
-  void aScavengeErasesDeletedEventsAndOnlyTheSnapshotsThatEndInThem() throws Exception {
+  void aScavengeErasesDeletedEventsAndOnlySnapshotsTakenAtThoseEvents() throws Exception {
     log.append(Append.to("filler", ExpectedRevision.ANY, Samples.events(2500)));
     for (String name : List.of("deleted", "revived", "truncated")) {
       store.append(
@@ -237,7 +237,7 @@ class PostgresAdministrationIT {
   }
 
   @Test
-  void theViewShowsAnyEvent() throws SQLException {
+  void theJsonViewToleratesEventsWithInvalidJson() throws SQLException {
     for (String data :
         List.of(
             "{\"a\":1}",

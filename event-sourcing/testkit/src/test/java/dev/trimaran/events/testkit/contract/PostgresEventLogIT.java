@@ -59,7 +59,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The contract against a real PostgreSQL, and the behavior that only this log has. */
+/** Runs the contract against a real PostgreSQL server, and tests PostgreSQL-specific behavior. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class PostgresEventLogIT extends EventLogContract
     implements HandlerContract, ErasureContract {
@@ -280,7 +280,7 @@ final class PostgresEventLogIT extends EventLogContract
   }
 
   @Test
-  void revivalsInABatchWriteMetadataWithoutGaps() throws Exception {
+  void recreatingStreamsInABatchWritesMetadataWithoutPositionGaps() throws Exception {
     PostgresEventLog log = in("revived").open();
     for (String name : List.of("a", "b", "c")) {
       written(log, one(name));
@@ -544,7 +544,7 @@ final class PostgresEventLogIT extends EventLogContract
         .isInstanceOfSatisfying(EventLogException.class, e -> assertThat(e.kind()).isEqualTo(kind));
   }
 
-  /** Returns an append that takes the shortcut for a single event. */
+  /** Returns an append that takes the fast path for a single event. */
   private static Append first(String stream) {
     return Append.to(stream, ExpectedRevision.NO_STREAM, events(1));
   }

@@ -40,7 +40,7 @@ class PostgresFailoverIT {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void retriesAfterAStandbyAndRejectsDecisionsOnLostEvents(
+  void dropsConnectionsToAStandbyAndRejectsDecisionsBasedOnLostEvents(
       boolean isMigrated, @TempDir Path first, @TempDir Path second) throws Exception {
     try (PostgresServer primary = PostgresServer.start(first, FreePorts.pick(), "fsync=off")) {
       primary.execute(

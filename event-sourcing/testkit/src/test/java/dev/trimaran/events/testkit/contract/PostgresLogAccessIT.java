@@ -31,7 +31,7 @@ class PostgresLogAccessIT extends RolesFixture {
       WHERE schemaname = 'trimaran' AND attname IN ('data', 'metadata', 'tag')
       """;
 
-  /** The street Oak, as a sample shows it. */
+  /** The street name "Oak" in hexadecimal, as it appears in the planner's statistics. */
   private static final String OAK = "4f616b";
 
   private final Logger logger = Logger.getLogger(PostgresEventLog.class.getName());
@@ -160,7 +160,7 @@ class PostgresLogAccessIT extends RolesFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"app", SUPERUSER})
-  void theUpgradeRemovesSamplesWithoutRewritingAnything(String role) {
+  void theUpgradeRemovesPlannerStatisticsWithoutRewritingTables(String role) {
     sql(
         "app",
         SECURE
@@ -179,7 +179,7 @@ class PostgresLogAccessIT extends RolesFixture {
   }
 
   @Test
-  void anErasureReplacesSamplesThatTheOwnerCannotRemove() {
+  void anErasureReplacesPlannerStatisticsThatTheOwnerCannotRemove() {
     sql("app", "CREATE VIEW sizes AS SELECT length(data) FROM trimaran.events");
     try (var log = PostgresEventLog.open(as("app"))) {
       assertThat(warnings).anyMatch(text -> text.contains("have a superuser run"));
@@ -192,7 +192,7 @@ class PostgresLogAccessIT extends RolesFixture {
   }
 
   @Test
-  void aLongReaderPostponesTheRemovalOfSamplesToTheNextStart() throws SQLException {
+  void aLongReadDefersRemovingPlannerStatisticsToTheNextStart() throws SQLException {
     try (Connection reader = as("ann").getConnection()) {
       reader.setAutoCommit(false);
       reader.createStatement().execute("TABLE trimaran.events");

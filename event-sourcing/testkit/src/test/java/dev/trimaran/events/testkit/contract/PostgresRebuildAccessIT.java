@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A rebuild or a reset shows no role more of a read model than it could see before. */
+/** A rebuild or a reset must not widen any role's access to a read model. */
 class PostgresRebuildAccessIT extends RolesFixture {
   private static final String DEFAULTS =
       "ALTER DEFAULT PRIVILEGES GRANT SELECT ON TABLES TO reports;";
@@ -106,7 +106,7 @@ class PostgresRebuildAccessIT extends RolesFixture {
   }
 
   @Test
-  void closesTheNewTablesUntilTheSwapAndCopiesAPolicyThatIsAddedMeanwhile() throws Exception {
+  void aRebuildHidesNewRowsUntilTheSwapAndCopiesNewPolicies() throws Exception {
     Projection granting = moves(1, "GRANT SELECT ON {moves} TO ann");
     run(granting);
     sql("app", SECURE + DEFAULTS);
@@ -206,7 +206,7 @@ class PostgresRebuildAccessIT extends RolesFixture {
   }
 
   @Test
-  void aStartRemovesTheSamplesOfErrorTexts() {
+  void startupRemovesErrorMessagesFromPlannerStatistics() {
     Projector.list(as("app"));
     sql(
         "app",

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Gives each test empty schemas that belong to the role {@code app}, which is no superuser. */
+/** Gives each test empty schemas owned by the role {@code app}, which is not a superuser. */
 abstract class RolesFixture {
   static final String SUPERUSER = "test";
   private static PostgresServer server;
