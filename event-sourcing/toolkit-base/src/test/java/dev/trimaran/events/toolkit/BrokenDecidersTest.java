@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A fault in a decider costs one command, or stops one process until it is fixed. */
+/** A bug in a decider fails one command, or stops one process until the bug is fixed. */
 class BrokenDecidersTest {
 
   record Shared(int people) {}
@@ -102,7 +102,7 @@ class BrokenDecidersTest {
 
   private static void run(ProcessWorker<?, ?> worker) throws InterruptedException {
     while (worker.runOnce(Duration.ZERO)) {
-      // until nothing is left
+      // Runs until the worker is idle.
     }
   }
 

@@ -87,7 +87,7 @@ class DeadlineInstantsTest {
   }
 
   @Test
-  void passedInstantsExpireInTheirOwnOrderAndDelaysCountFromTheEvent() throws Exception {
+  void pastDeadlinesExpireInTimeOrderAndDelaysCountFromTheEvent() throws Exception {
     script.put(
         "z", List.of(onDay("y", -20), onDay("x", -5), new Remind("grace", Duration.ofDays(2))));
     script.put("a", List.of(new Cancel("x")));
@@ -97,7 +97,7 @@ class DeadlineInstantsTest {
   }
 
   @Test
-  void aRejectionCancelsAPassedInstantThatWouldExpireNext() throws Exception {
+  void aRejectionCancelsAPastDeadlineThatWouldExpireNext() throws Exception {
     script.put("z", List.of(new Send("card", new Charge())));
     script.put("declined", List.of(new Cancel("y")));
     start(onDay("a", -10), onDay("y", -20), onDay("z", -30));
@@ -105,7 +105,7 @@ class DeadlineInstantsTest {
   }
 
   @Test
-  void aRejectionSetsAnInstantThatReplacesADelay() throws Exception {
+  void aRejectionReplacesARelativeDeadlineWithAnAbsoluteOne() throws Exception {
     script.put("declined", List.of(onDay("retry", 5)));
     start(new Remind("retry", Duration.ofDays(1)), new Send("card", new Charge()));
     assertThat(afterDays(4)).containsExactly("start", "declined");

@@ -9,19 +9,19 @@ import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.Selection;
 
-/** A log whose operations fail while a test demands that. */
+/** A log with injectable append and query failures. */
 final class FailingLog extends ForwardingEventLog {
 
-  /** Takes no events of streams that begin so. */
+  /** Appends fail if the name of their first stream has this prefix. */
   String failing = "none";
 
-  /** Why it takes none. */
+  /** The kind of error that a failed append throws. */
   EventLogException.Kind kind = EventLogException.Kind.UNAVAILABLE;
 
-  /** Answers no queries, only reads of one stream. */
+  /** Whether queries fail. Reads of a single stream still succeed. */
   boolean answersNoQuery;
 
-  /** How many steps of processes were given to those who read one process. */
+  /** The number of process steps that single-stream reads have returned. */
   int stepsRead;
 
   FailingLog(EventLog log) {

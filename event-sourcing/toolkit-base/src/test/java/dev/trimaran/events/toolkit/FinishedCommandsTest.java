@@ -277,7 +277,7 @@ class FinishedCommandsTest {
   }
 
   @Test
-  void aRejectionAfterTheEndIsReportedOnce() {
+  void aRejectionAfterTheProcessHasEndedIsReportedOnce() {
     List<Throwable> failures = new ArrayList<>();
     ask("rejected", "end");
     try (var worker = store.worker(desk)) {

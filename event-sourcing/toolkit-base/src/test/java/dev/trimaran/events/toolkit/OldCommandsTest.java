@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A command is recognized however long before the snapshot it was executed. */
+/** A duplicate command is detected even if it was first executed long before the snapshot. */
 @Tag("slow")
 class OldCommandsTest {
   record Counted() {}
@@ -178,7 +178,7 @@ class OldCommandsTest {
   }
 
   @Test
-  void anIndexDoesNotHideAnUntaggedOnlyCopyOfAnotherSchema() {
+  void reportsAnUntaggedSnapshotOfAnotherSchemaAfterATruncation() {
     execute(3);
     Decider<Integer, Count, Counted> other =
         Decider.of(
@@ -232,7 +232,7 @@ class OldCommandsTest {
   }
 
   @Test
-  void anEarlierReleaseKeepsItsTruncatedCommandsUntilItWouldEvictThem() {
+  void snapshotsKeepTruncatedCommandIdsAsLongAsAnEarlierReleaseWould() {
     releasedSnapshotAfter(1000);
     truncate();
     snapshotAfter(300);
@@ -292,7 +292,7 @@ class OldCommandsTest {
   }
 
   @Test
-  void aDeletedStreamBeginsAgainWithoutItsCommands() {
+  void deletingAStreamDiscardsItsCommandIds() {
     snapshotAfter(300);
     memory.delete(STREAM, ExpectedRevision.ANY);
     snapshotAfter(300);

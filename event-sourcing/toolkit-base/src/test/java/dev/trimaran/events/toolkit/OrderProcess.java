@@ -17,7 +17,7 @@ import dev.trimaran.events.toolkit.process.ProcessDefinition;
 import java.time.Duration;
 import java.util.List;
 
-/** Orders that are shipped when they are paid, and cancelled when they are not paid in a day. */
+/** Ships an order when it is paid, and cancels it if it is not paid within a day. */
 final class OrderProcess {
 
   static final String TOO_HEAVY = "heavy";
@@ -64,13 +64,13 @@ final class OrderProcess {
 
   static final ProcessDefinition<Integer, OrderEvent> PAYMENT = payment("payment", "");
 
-  /** As it was before it was fixed. */
+  /** A version of the payment process that fails on the order {@link #POISON}. */
   static final ProcessDefinition<Integer, OrderEvent> BROKEN = payment("payment", POISON);
 
   static final ProcessDefinition<Integer, OrderEvent> RENAMED =
       payment("money", "").renamedDeadline("payment", "money");
 
-  /** Wants to ship what is too heavy, again and again. */
+  /** Responds to every input, including a rejection, with a command that will be rejected. */
   static final ProcessDefinition<Integer, OrderEvent> STUBBORN =
       definition(
           Decider.of(
@@ -78,7 +78,7 @@ final class OrderProcess {
               (input, unused) -> List.of(new Send("order-1", new Order.Ship(TOO_HEAVY))),
               (s, action) -> s));
 
-  /** Ships an order as soon as it is placed, though what is not paid leaves no house. */
+  /** Tries to ship an order as soon as it is placed. Shipping an unpaid order is rejected. */
   static final ProcessDefinition<Integer, OrderEvent> HASTY =
       ProcessDefinition.<Integer, OrderEvent>of(
               "payment",

@@ -126,7 +126,7 @@ class ProcessControlsTest {
   }
 
   @Test
-  void aStandbyReplacesASilentHolderOnlyWhenADeadlineHasWaited() {
+  void aStandbyReplacesAnIdleLeaseHolderOnlyIfADeadlineIsOverdue() {
     place("1");
     var holder = settled(OrderProcess.PAYMENT);
     var standby = settled(OrderProcess.PAYMENT);
@@ -143,7 +143,7 @@ class ProcessControlsTest {
   }
 
   @Test
-  void anEventThatARollbackPassedOverPrecedesAnyDeadline() {
+  void anEventMissedDuringARollbackPrecedesAnyDeadline() {
     List<Input<OrderEvent>> inputs = new ArrayList<>();
     Decider<Input<OrderEvent>, Integer, Action> decider =
         Decider.of(
@@ -168,7 +168,7 @@ class ProcessControlsTest {
   }
 
   @Test
-  void anInstanceThatMissedItsHandoverAsksAgain() {
+  void anInstanceRepeatsItsRequestAfterMissingAHandover() {
     var older = settled(OrderProcess.HASTY);
     var newer = store.worker(OrderProcess.PAYMENT, clock);
     settle(newer);
@@ -181,7 +181,7 @@ class ProcessControlsTest {
   }
 
   @Test
-  void aReplacedWorkerStaysReplacedIfTheLogFailsAsItFindsOut() {
+  void aReplacedWorkerStaysInactiveAfterAFailedRead() {
     var replaced = settled(OrderProcess.PAYMENT);
     var successor = settled(OrderProcess.PAYMENT);
     clock.advance(ProcessDefinition.LEASE);

@@ -29,7 +29,7 @@ class ProcessLimitsTest {
   private final FailingLog log = new FailingLog(new MemoryEventLog(clock));
   private final EventStore store = EventStore.over(log, JsonEvents.of(OrderEvent.class));
 
-  /** Ships with every third payment, and has a deadline for each. */
+  /** Ships on every third payment, and sets a deadline on each of the other payments. */
   private static final ProcessDefinition<Integer, OrderEvent> THIRD =
       ProcessDefinition.<Integer, OrderEvent>of(
               "third",

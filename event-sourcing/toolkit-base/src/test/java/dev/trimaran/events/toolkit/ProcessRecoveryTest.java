@@ -58,7 +58,7 @@ class ProcessRecoveryTest {
     settle();
   }
 
-  /** The order is not paid in time, and cancelling it fails. */
+  /** Lets the payment deadline expire, and makes the order's cancellation fail. */
   private void expireInVain(EventLogException.Kind kind) throws InterruptedException {
     order("1", new Order.Place("1"));
     settle();
@@ -157,7 +157,7 @@ class ProcessRecoveryTest {
             new Cancelled(OrderProcess.POISON));
   }
 
-  // ---- ids
+  // ---- IDs
 
   private static ProcessDefinition<Integer, OrderEvent> answering(String name, Order command) {
     return ProcessDefinition.<Integer, OrderEvent>of(

@@ -23,8 +23,8 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /**
- * Switches as an application of release 0.5.0 has them. A further subtype or record component
- * breaks their compilation, so never adapt this class to a change.
+ * Pattern switches as written against release 0.5.0. A new subtype or record component would break
+ * their compilation, so never adapt this class to an API change.
  */
 class ReleasedPatternsTest {
 

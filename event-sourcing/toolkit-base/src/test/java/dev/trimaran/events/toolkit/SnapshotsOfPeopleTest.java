@@ -121,7 +121,7 @@ class SnapshotsOfPeopleTest {
   }
 
   @Test
-  void anOnlyCopyGainsASecondSubjectOnlyOnRequest() {
+  void theSnapshotOfATruncatedStreamGainsASecondSubjectOnlyOnRequest() {
     move("ada", "Ash Street");
     move("ada", "Elm Street");
     over(log).snapshot("home-1", HOME);

@@ -188,7 +188,7 @@ class SnapshotsTest {
   }
 
   @Test
-  void aSnapshotOfLostEventsDoesNotHideTheOnlyCopy() {
+  void aTruncatedStreamUsesAnOlderSnapshotIfTheNewestCoversLostEvents() {
     deposit(15);
     memory.truncate("account-1", 9);
     Account before = store.state("account-1", ACCOUNT);
@@ -214,7 +214,7 @@ class SnapshotsTest {
   }
 
   @Test
-  void anUnusableOnlyCopyMakesAProcessStuckInsteadOfRejectingItsCommand() {
+  void anUnusableSnapshotOfATruncatedStreamMakesAProcessStuck() {
     record Opened(String account) {}
     deposit(20);
     memory.truncate("account-1", 9);
@@ -249,14 +249,14 @@ class SnapshotsTest {
   }
 
   @Test
-  void aSplitDescribesTheConversionsOfItsResults() {
+  void theDescriptionOfASplitIncludesTheUpcastersOfItsResultTypes() {
     JsonEvents events =
         JsonEvents.of(Deposited.class)
             .renamed("Put", "Deposited")
             .split("Batch", 1, List.of("Deposited", "Noted"), old -> List.of())
             .changed("Deposited", 1, data -> {})
             .removed("Noted");
-    // Snapshots store these texts, so a change would make every only copy unusable.
+    // Snapshots store these strings. A change would invalidate the snapshots of truncated streams.
     assertThat(events.conversions())
         .isEqualTo(
             Map.of(

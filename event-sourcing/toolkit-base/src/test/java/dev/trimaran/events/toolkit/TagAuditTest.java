@@ -188,7 +188,7 @@ class TagAuditTest {
   }
 
   @Test
-  void theSampleFindsNewValuesOfAKnownKind() {
+  void samplingFindsNewValuesOfAKnownKindOfTag() {
     writeGuests(EVENTS);
     seats(start(NEW), "seat:1");
     JsonEvents both =
@@ -198,7 +198,7 @@ class TagAuditTest {
   }
 
   @Test
-  void aNewKindInANewEventRestartsTheAudit() {
+  void aNewKindOfTagInANewEventRestartsTheAudit() {
     writeOnlyAnn(EVENTS, 2_345);
     seats(start(OLD), "seat:1");
     write(OLD, EVENTS, EVENTS + 1, seat -> "bob");
@@ -256,7 +256,7 @@ class TagAuditTest {
   }
 
   @Test
-  void concurrentDecisionsShareOnePass() throws Exception {
+  void concurrentDecisionsShareOneLogScan() throws Exception {
     writeGuests(EVENTS);
     TagAudit audit = start(NEW);
     Callable<List<Long>> decision = () -> seats(audit, "guest:g2999");
@@ -284,7 +284,7 @@ class TagAuditTest {
   }
 
   @Test
-  void aRollbackCausesNoPass() {
+  void aTransactionRollbackDoesNotRescanTheLog() {
     writeGuests(FEW_EVENTS);
     MemoryEventLog transaction = copy(stored());
     EventStore.over(transaction, NEW)
@@ -306,7 +306,7 @@ class TagAuditTest {
   }
 
   @Test
-  void aSlowPassWithoutLateTagsFinishesInTheBackground() {
+  void aSlowScanWithoutLateTagsFinishesInTheBackground() {
     writeGuests(11_000);
     beforeRead = read -> nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
     TagAudit audit = start(OLD);
@@ -376,7 +376,7 @@ class TagAuditTest {
   }
 
   @Test
-  void anImportWithOtherPositionsCausesOnePass() {
+  void anImportThatChangesPositionsCausesOneLogScan() {
     EventStore.over(memory, OLD)
         .append("omitted", ExpectedRevision.ANY, List.of(new Booked(-1, "")));
     writeOnlyAnn(EVENTS, 2_345);
@@ -387,7 +387,7 @@ class TagAuditTest {
   }
 
   @Test
-  void anErasureCausesNoPassAndItsReplacementKeepsALateTag() {
+  void anErasureCausesNoRescanAndTheReplacementEventKeepsALateTag() {
     JsonEvents untagged = JsonEvents.of(Booked.class).subject(Booked.class, Booked::guest);
     write(untagged, 0, FEW_EVENTS, seat -> "g" + seat);
     JsonEvents replacing =

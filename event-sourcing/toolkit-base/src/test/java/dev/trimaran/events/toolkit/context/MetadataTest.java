@@ -30,7 +30,7 @@ class MetadataTest {
   }
 
   @Test
-  void scopesNestAndEndWithAnException() {
+  void scopesNestAndAreRestoredAfterAnException() {
     Metadata afterward =
         ACME.call(() -> {
           assertThatThrownBy(() ->

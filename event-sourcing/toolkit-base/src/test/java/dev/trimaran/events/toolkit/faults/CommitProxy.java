@@ -104,7 +104,7 @@ final class CommitProxy implements AutoCloseable {
     private final Map<String, String> statements = new HashMap<>();
     private boolean isInTransaction;
 
-    /** The fault that this session has taken on. No reply is forwarded from then on. */
+    /** The fault assigned to this session. Once it is set, no reply is forwarded. */
     private volatile @Nullable Fault fault;
 
     Session(Socket client, Socket server) {
@@ -207,7 +207,7 @@ final class CommitProxy implements AutoCloseable {
     }
   }
 
-  /** Stops accepting connections. The open connections end with their clients. */
+  /** Stops accepting connections. Open connections close when their clients disconnect. */
   @Override
   public void close() throws IOException {
     listener.close();

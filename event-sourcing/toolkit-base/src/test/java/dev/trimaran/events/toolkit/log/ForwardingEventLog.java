@@ -2,7 +2,7 @@ package dev.trimaran.events.toolkit.log;
 
 import java.time.Duration;
 
-/** Passes every call on to another log: for the logs of tests that differ in a call or two. */
+/** Delegates every call to another log, so that a test can override individual methods. */
 public abstract class ForwardingEventLog implements EventLog {
 
   private final EventLog log;

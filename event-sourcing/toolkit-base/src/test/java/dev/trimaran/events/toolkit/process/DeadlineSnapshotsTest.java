@@ -180,7 +180,7 @@ class DeadlineSnapshotsTest {
   }
 
   @Test
-  void catchesUpOnceAfterAHolderThatStoresNoSnapshots() throws Exception {
+  void catchesUpOnceAfterALeaseHolderThatStoresNoSnapshots() throws Exception {
     run(new Reminded("a", "pay", 1), new Reminded("b", "pay", 2));
     addHistory();
     reject("TrimaranDeadlines.*", EventLogException.Kind.DENIED);
@@ -236,7 +236,7 @@ class DeadlineSnapshotsTest {
   }
 
   @Test
-  void followsARenameAndItsRemoval() throws Exception {
+  void appliesADeadlineRenameAndItsRollback() throws Exception {
     run(new Reminded("a", "pay", 1), new Reminded("b", "pay", 2));
     addHistory();
     definition = original.renamedDeadline("pay", "settle");

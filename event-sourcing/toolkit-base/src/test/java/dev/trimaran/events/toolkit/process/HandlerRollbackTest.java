@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** After a rollback, a handler receives only the events that were passed over. */
+/** After a rollback, a handler receives only the events that the older release missed. */
 class HandlerRollbackTest {
   sealed interface Event {
     int number();
@@ -36,7 +36,7 @@ class HandlerRollbackTest {
     store.append(stream, ExpectedRevision.ANY, List.of(events));
   }
 
-  /** Runs one tenure, and returns the numbers of the events that it has handled. */
+  /** Runs a new lease holder, and returns the numbers of the events that it has handled. */
   private List<Integer> run(Class<? extends Event> followed, Integer... failing)
       throws InterruptedException {
     List<Integer> handled = new ArrayList<>();

@@ -112,7 +112,7 @@ class LagTest {
   }
 
   @Test
-  void unfollowedEventsAndFutureDeadlinesAreNoLag() throws Exception {
+  void unfollowedEventsAndFutureDeadlinesDoNotCountAsLag() throws Exception {
     subscribe("a", 200);
     drain();
     store.append("other", ExpectedRevision.ANY, List.of(new Unfollowed()));
@@ -196,7 +196,7 @@ class LagTest {
   }
 
   @Test
-  void aStuckProcessAgesAndKeepsItsDeadline() throws Exception {
+  void aStuckProcessCountsTowardTheLagAgeAndKeepsItsDeadline() throws Exception {
     subscribe("a", 30);
     drain();
     passDays(10);

@@ -25,7 +25,7 @@ class LostStepsTest {
 
   private static final JsonEvents EVENTS = JsonEvents.of(Billed.class, Unrelated.class);
 
-  /** Replaces the first step with an unrelated event while the next checkpoint is on its way. */
+  /** Replaces the first step with an unrelated event while the next checkpoint is in flight. */
   private static final class FailingOverLog extends ForwardingEventLog {
     private final List<Append> appends = new ArrayList<>();
     private MemoryEventLog current = new MemoryEventLog(InstantSource.system());

@@ -96,7 +96,7 @@ class SharedRetriesTest {
   }
 
   @Test
-  void processesThatAreRetriedOneByOneShareOnePass() throws Exception {
+  void processesThatAreRetriedOneByOneShareOneLogScan() throws Exception {
     failsCall = event -> true;
     try (var worker = stuckWorker()) {
       failsCall = event -> false;
@@ -107,7 +107,7 @@ class SharedRetriesTest {
   }
 
   @Test
-  void streamsThatAreReleasedOneByOneShareOnePass() throws Exception {
+  void streamsThatAreReleasedOneByOneShareOneLogScan() throws Exception {
     failsRouting = event -> true;
     try (var worker = stuckWorker()) {
       failsRouting = event -> false;
@@ -142,7 +142,7 @@ class SharedRetriesTest {
   }
 
   @Test
-  void deliversAnEventThatWasUnreadableDuringTheSharedPass() throws Exception {
+  void deliversAnEventThatWasUnreadableDuringTheSharedScan() throws Exception {
     failsCall = event -> true;
     failsRouting = new Noted(1, 1)::equals;
     try (var worker = stuckWorker()) {

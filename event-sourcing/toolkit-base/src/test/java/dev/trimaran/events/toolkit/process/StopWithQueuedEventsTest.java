@@ -20,7 +20,10 @@ import java.util.function.Predicate;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A process whose queued events a stop has recorded is not stuck, so its commands are finished. */
+/**
+ * A stopping worker records the queued events of a process. That process is not stuck, so its
+ * earlier commands count as finished.
+ */
 class StopWithQueuedEventsTest {
   record Billed(int number) {}
 

@@ -126,7 +126,7 @@ class UnprovenStepsTest {
   }
 
   @Test
-  void aFormerHoldersLateStepIsFinishedBeforeTheNextInput() throws InterruptedException {
+  void finishesALateStepOfAFormerLeaseHolderBeforeTheNextInput() throws InterruptedException {
     var former = new Shop();
     former.bill(1);
     former.work();

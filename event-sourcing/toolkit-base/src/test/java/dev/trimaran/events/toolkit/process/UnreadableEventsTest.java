@@ -23,7 +23,10 @@ import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Rules 10 and 11 for process managers. Only the new definition can read {@link Paid}. */
+/**
+ * Tests rules 10 and 11 of docs/internals/toolkit.md for process managers. Only the new definition
+ * can read {@link Paid}.
+ */
 class UnreadableEventsTest {
   sealed interface Event {
     String order();
@@ -97,7 +100,7 @@ class UnreadableEventsTest {
     }
   }
 
-  /** Runs one tenure, and returns the inputs that it has delivered. */
+  /** Runs a new lease holder, and returns the inputs that it has delivered. */
   private List<String> run(JsonEvents events) throws InterruptedException {
     inputs.clear();
     try (var worker = worker(events)) {
@@ -120,7 +123,7 @@ class UnreadableEventsTest {
   }
 
   @Test
-  void aNewHolderDeliversTheWaitingInputsInTimeOrder() throws InterruptedException {
+  void aNewLeaseHolderDeliversTheWaitingInputsInTimeOrder() throws InterruptedException {
     holdTwoOrders();
     assertThat(run(OLD)).isEmpty();
 
@@ -193,7 +196,7 @@ class UnreadableEventsTest {
   }
 
   @Test
-  void aNewHolderRetriesOnlyTheProcessesThatCouldNotRead() throws InterruptedException {
+  void aNewLeaseHolderRetriesOnlyProcessesStuckOnUnreadableData() throws InterruptedException {
     failing.add("bad");
     write(0, "ledger", new Paid("x"));
     write(0, "notes", new Noted("a", "audit"), new Noted("a", "next"), new Noted("b", "bad"));
@@ -234,7 +237,7 @@ class UnreadableEventsTest {
   }
 
   @Test
-  void aReleaseDoesNotLoadTheProcessesThatHaveContinued() throws InterruptedException {
+  void resumingWaitingProcessesDoesNotLoadOtherProcesses() throws InterruptedException {
     holdTwoOrders();
     for (int i = 0; i < 300; i++) {
       write(10, "notes", new Noted("other" + i, "text"));
@@ -266,7 +269,7 @@ class UnreadableEventsTest {
 
   @Test
   @Tag("slow")
-  void aNewHolderResumesAWorkerThatUnreadableEventsHavePaused() throws InterruptedException {
+  void aNewLeaseHolderResumesAWorkerPausedByUnreadableEvents() throws InterruptedException {
     int count = Settings.MAX_STUCK + 5;
     for (int i = 0; i < count; i++) {
       write(0, "bank" + i, new Paid("o" + i));

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import javax.sql.DataSource;
 
-/** Accounts whose balances are a read model, and what that must be: the fold of the log. */
+/** A read model of account balances, and the expected balances computed from the log. */
 final class Bank {
 
   sealed interface Event {}
@@ -29,7 +29,7 @@ final class Bank {
   record Opened(String account) implements Event {}
 
   /**
-   * @param number of the deposit in its account, from 1: it tells an order that was broken
+   * @param number the deposit's sequence number in its account, from 1, which reveals reordering
    */
   record Deposited(String account, long amount, long number) implements Event {}
 
@@ -48,7 +48,7 @@ final class Bank {
               (event, db) -> db.update("INSERT INTO {balances} VALUES (?, 0, 0)", event.account()))
           .on(Deposited.class, Bank::deposit);
 
-  /** Multiplying makes every order but the right one show, and every repetition. */
+  /** The multiplication makes reordered or duplicate events produce a different balance. */
   static void deposit(Deposited event, ReadModel db) throws SQLException {
     db.update(
         "UPDATE {balances} SET amount = (amount * 3 + ?) % 1000003, deposits = ? WHERE account = ?",
@@ -59,7 +59,7 @@ final class Bank {
   final EventLog log = new MemoryEventLog();
   private final Map<String, Long> deposits = new TreeMap<>();
 
-  /** Appends events to their accounts' streams; gives the position of the last. */
+  /** Appends deposits to an account's stream, and returns the position of the last event. */
   synchronized long deposit(String account, long... amounts) {
     Event[] events = new Event[amounts.length + (deposits.containsKey(account) ? 0 : 1)];
     int next = 0;
@@ -73,7 +73,7 @@ final class Bank {
     return append("account-" + account, events);
   }
 
-  /** How many there were in all accounts. */
+  /** Returns the number of deposits in all accounts. */
   synchronized int deposits() {
     return (int) deposits.values().stream().mapToLong(Long::longValue).sum();
   }
@@ -87,7 +87,7 @@ final class Bank {
         .position();
   }
 
-  /** What the read model must show. */
+  /** Returns the balances that the read model must contain. */
   Map<String, Long> expected() {
     Map<String, Long> balances = new TreeMap<>();
     Page page;
@@ -106,7 +106,7 @@ final class Bank {
     return balances;
   }
 
-  /** What it shows. */
+  /** Returns the balances in the read model. */
   static Map<String, Long> shown(DataSource database) throws SQLException {
     try (Connection db = database.getConnection()) {
       return shown(db);

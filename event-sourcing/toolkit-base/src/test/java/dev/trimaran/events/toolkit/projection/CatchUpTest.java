@@ -32,7 +32,7 @@ class CatchUpTest {
 
               @Override
               public void after() throws SQLException {
-                if (commits.incrementAndGet() == 2) { // the first reads the position
+                if (commits.incrementAndGet() == 2) { // Commit 1 reads the position.
                   throw new SQLTransientConnectionException("the answer is lost");
                 }
               }

@@ -32,7 +32,7 @@ class CheckedBatchTest {
   private boolean hasRead;
 
   @Test
-  void checksAgainAfterWaitingForAConnectionAndStillMakesProgress(@TempDir Path directory) {
+  void rechecksErasuresAfterWaitingForAConnectionAndMakesProgress(@TempDir Path directory) {
     var database = new JdbcDatabase("jdbc:sqlite:" + directory.resolve("people.db"));
     var slow =
         (DataSource)

@@ -12,9 +12,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 class DatabaseTest {
 
-  /** A run and a caller that waits for it do so. SQLite fails a reader that turns writer. */
+  /**
+   * A projection and a caller that waits for it can both create the table. SQLite can fail a read
+   * transaction that upgrades to a write.
+   */
   @Test
-  void threadsAddAMissingTableAtOnce(@TempDir Path directory) throws Exception {
+  void severalThreadsCanCreateAMissingTableConcurrently(@TempDir Path directory) throws Exception {
     var database = new Database(new JdbcDatabase("jdbc:sqlite:" + directory.resolve("a.db")));
     Callable<Boolean> prepare =
         () -> {

@@ -105,7 +105,7 @@ abstract class DeploymentContract extends ProjectionContract {
     try (var second = reading(broken).inline(BOTH)) {
       assertThat(second.await(write(OLD, "unreadable", new Placed("c")), LONG)).isTrue();
       assertThat(quarantined()).containsExactly("unreadable", "failing");
-      reading(broken).retry(BOTH, "failing"); // Ends the tenure.
+      reading(broken).retry(BOTH, "failing"); // Releases the lease.
       assertThat(second.await(write(OLD, "other", new Placed("d")), LONG)).isTrue();
     }
     assertThat(reads).hasValue(1);
@@ -158,7 +158,7 @@ abstract class DeploymentContract extends ProjectionContract {
   }
 
   @Test
-  void endlessAttemptsStopTheProjectionUntilAFixIsDeployed() throws Exception {
+  void unlimitedRetriesBlockTheProjectionUntilAFixIsDeployed() throws Exception {
     write(NEW, "order-1", new Placed("a"), new Paid("b"));
     write(NEW, "order-2", new Placed("c"));
     Projection broken = BOTH.on(Paid.class, (event, db) -> db.update("no SQL"));
@@ -178,7 +178,7 @@ abstract class DeploymentContract extends ProjectionContract {
   }
 
   @Test
-  void aRebuildWithEndlessAttemptsFailsAtAQuarantinedEvent() throws Exception {
+  void aRebuildWithUnlimitedRetriesFailsAtAQuarantinedEvent() throws Exception {
     write(NEW, "order-1", new Placed("a"), new Paid("b"));
     var calls = new AtomicInteger();
     Projection broken =

@@ -108,13 +108,13 @@ abstract class FaultContract extends DeploymentContract {
     Projector second = Projector.of(bank.log, Bank.EVENTS, database(), QUICK, now);
 
     try (var sleeper = first.async(Bank.BALANCES)) {
-      pause.awaitPaused(); // it has read the events, and not yet written what they change
+      pause.awaitPaused(); // The owner has read the events, but has not applied them yet.
       try (var heir = second.async(Bank.BALANCES)) {
         assertThat(heir.await(last, LONG)).as(heir.failure().toString()).isTrue();
         pause.resume();
         assertThat(heir.await(bank.deposit("ann", 4), LONG)).isTrue();
       }
-      assertThat(sleeper.await(bank.deposit("ann", 5), LONG)).isTrue(); // when it is its turn again
+      assertThat(sleeper.await(bank.deposit("ann", 5), LONG)).isTrue(); // It regains the lease.
     }
 
     assertThat(Bank.shown(database())).isEqualTo(bank.expected());
@@ -139,7 +139,7 @@ abstract class FaultContract extends DeploymentContract {
             for (int i = 0; i < 400 || (i < MAX && !stop.get()); i++) {
               last = bank.deposit("a" + random.nextInt(9), random.nextInt(100));
               if (i % 50 == 0) {
-                assertThat(running.await(last, LONG)).isTrue(); // as fast as it follows
+                assertThat(running.await(last, LONG)).isTrue(); // Throttles the writer.
               }
             }
             return last;
@@ -161,7 +161,7 @@ abstract class FaultContract extends DeploymentContract {
     }
   }
 
-  /** Reads until it is stopped; the number of deposits shown must never fall. */
+  /** Reads until stopped, and asserts that the number of deposits never decreases. */
   private int read(AtomicBoolean stop) throws SQLException {
     int reads = 0;
     long before = 0;

@@ -7,19 +7,16 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import javax.sql.DataSource;
 
-/**
- * A database whose commits meet with something: before they take place, or before they return; and
- * its statements on the schema.
- */
+/** Injects faults into a database before and after commits, and before schema statements. */
 final class FaultyDatabase {
 
-  /** What a commit meets with. */
+  /** Hooks that run before and after each commit. */
   interface Fault {
     void before() throws SQLException;
 
     void after() throws SQLException;
 
-    /** Before a statement that was not prepared. */
+    /** Runs before each statement other than a prepared statement. */
     default void before(String statement) throws SQLException {}
   }
 

@@ -5,7 +5,7 @@ import dev.trimaran.events.toolkit.log.ForwardingEventLog;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.Read;
 
-/** A log whose reads meet with something before they take place. */
+/** A log that runs a hook before each read, to inject faults. */
 final class FaultyLog extends ForwardingEventLog {
 
   private final Runnable beforeRead;

@@ -175,7 +175,7 @@ class FirstReadModelTest {
   // ---- other releases
 
   @Test
-  void tablesOfALaterReleaseAreRefused() throws Exception {
+  void rejectsTablesOfALaterRelease() throws Exception {
     JdbcDatabase database = sqlite();
     assertThat(Projector.list(database)).isEmpty();
     try (Connection db = database.getConnection()) {

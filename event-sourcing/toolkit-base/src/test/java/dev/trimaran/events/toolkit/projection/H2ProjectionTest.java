@@ -45,7 +45,7 @@ final class H2ProjectionTest extends FaultContract {
       long first = bank.deposit("slow", 13);
       held.await();
       long last = 0;
-      for (int account = 0; account < 20; account++) { // some of them are the other worker's
+      for (int account = 0; account < 20; account++) { // Some belong to the other worker.
         last = bank.deposit("quick-" + account, 1);
       }
       Await.until("the other worker commits", () -> !Bank.shown(database()).isEmpty());

@@ -41,8 +41,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Counts the work of parallel workers. The clock stands still, so a serial period never ends by
- * itself.
+ * Counts the work of parallel workers. The clock is frozen, so a period of serial execution ends
+ * only if a test advances the clock.
  */
 final class ParallelWorkersIT {
   record Charged(int plan) {}

@@ -65,13 +65,13 @@ final class PostgresProjectionIT extends FaultContract {
             (event, db) -> {
               Bank.deposit(event, db);
               if (armed.compareAndSet(true, false)) {
-                db.connection(); // has all that came before written
+                db.connection(); // Flushes the pending statements.
                 paused.countDown();
                 resumed.await();
               }
             });
     Options brief = QUICK.withLease(Duration.ofMillis(300));
-    InstantSource stopped = InstantSource.fixed(Instant.EPOCH); // its lease is not renewed
+    InstantSource stopped = InstantSource.fixed(Instant.EPOCH); // Prevents lease renewals.
     Projector first = Projector.of(bank.log, Bank.EVENTS, database(), brief, stopped);
 
     armed.set(true);

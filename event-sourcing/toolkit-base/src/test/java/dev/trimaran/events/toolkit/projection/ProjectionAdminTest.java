@@ -80,7 +80,7 @@ final class ProjectionAdminTest {
   }
 
   @Test
-  void countsOnlyFollowedEventsWithoutAnOwner() throws Exception {
+  void theLagOfAStoppedProjectionCountsOnlyFollowedEvents() throws Exception {
     runTo(append("a", new Paid(1), new Viewed()));
     append("a", new Viewed());
     try (var running = projector.inline(payments)) {
@@ -113,7 +113,7 @@ final class ProjectionAdminTest {
   }
 
   @Test
-  void aQuarantinedStreamAgesOnTheOwnerAndOnAStandby() throws Exception {
+  void theOwnerAndAStandbyReportTheLagAgeOfAQuarantinedStream() throws Exception {
     long last = append("a", new Paid(11));
     var reported = new AtomicReference<>(Lag.NONE);
     ProjectionListener listener =

@@ -38,7 +38,7 @@ abstract class ProjectionContract {
 
   final Bank bank = new Bank();
 
-  /** The same empty database for all calls of a test. */
+  /** Returns the test's database, which is initially empty. */
   abstract DataSource database();
 
   Projector projector() {
@@ -323,7 +323,7 @@ abstract class ProjectionContract {
   }
 
   @Test
-  void aReadModelAheadOfItsLogIsRefused() throws Exception {
+  void rejectsAReadModelAheadOfItsLog() throws Exception {
     try (var running = projector().inline(Bank.BALANCES)) {
       assertThat(running.await(bank.deposit("ann", 1, 2, 3), LONG)).isTrue();
     }
@@ -373,7 +373,7 @@ abstract class ProjectionContract {
         .hasMessageContaining("another rebuild of balances finished first");
     Ownership current = generations.current(Bank.BALANCES);
     generations.remove(
-        Bank.BALANCES, current.generation()); // as after a swap whose answer was lost
+        Bank.BALANCES, current.generation()); // Simulates a swap whose reply was lost.
     Ownership removed = generations.createNext(Bank.BALANCES, current, 1);
     generations.createNext(Bank.BALANCES, current, 1);
     Ownership taken = generations.acquireAnyVersion(Bank.BALANCES, "rebuild");

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What exists after a projection has started, or has failed to, whatever form its SQL has. */
+/** Tests which tables exist after a successful or failed start, for various forms of SQL. */
 @ParameterizedClass
 @ValueSource(strings = {"h2", "sqlite"})
 class ProjectionStartTest {
@@ -126,7 +126,7 @@ class ProjectionStartTest {
   }
 
   @Test
-  void theAdviceToRebuildEndsWithTheRebuild() throws Exception {
+  void aRebuildClearsTheVersionMismatchFailure() throws Exception {
     run(names(TABLE, INSERT), bank.deposit("ann"));
     Projection next = names(TABLE, INSERT).version(2);
     try (var running = projector.async(next)) {
@@ -186,7 +186,7 @@ class ProjectionStartTest {
   }
 
   @Test
-  void aFileMayUseAnyScriptAndAnyComment() throws Exception {
+  void aSqlFileMayContainNonAsciiNamesAndArbitraryComments() throws Exception {
     bank.log.append(SqlTextTest.event("Geöffnet", "{\"größe\":\"XL\"}"));
     bank.log.append(SqlTextTest.event("Order Placed", "{\"größe\":\"S\"}"));
     String file =

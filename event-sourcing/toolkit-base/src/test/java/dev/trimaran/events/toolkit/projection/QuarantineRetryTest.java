@@ -131,7 +131,7 @@ final class QuarantineRetryTest {
     assertThat(Bank.shown(database())).containsEntry("bad", all);
   }
 
-  // ---- streams that lost events meanwhile
+  // ---- streams that are deleted or truncated during the quarantine
 
   /** Appends more events and waits for the read model to catch up. */
   private void goOn(String account, long... amounts) throws Exception {

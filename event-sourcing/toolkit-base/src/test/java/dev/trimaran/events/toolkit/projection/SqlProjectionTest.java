@@ -108,7 +108,7 @@ class SqlProjectionTest {
   }
 
   @Test
-  void aLineThatOnlyLooksLikeADirectiveIsRefused() {
+  void rejectsAMalformedDirective() {
     for (String line :
         List.of(
             "-- on Opened and Closed", "-- on", "--  On Opened", "  -- on Opened", "-- on: A")) {

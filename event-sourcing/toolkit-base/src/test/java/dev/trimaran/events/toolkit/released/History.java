@@ -23,7 +23,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
-/** What an application has done before it was brought to this release. It is never changed. */
+/** The application that wrote the data of earlier releases. Do not change its behavior. */
 final class History {
 
   record Opened(String owner) {}
@@ -32,10 +32,10 @@ final class History {
 
   record Bill(BigDecimal amount) {}
 
-  /** A state that was kept as it was. */
+  /** A state that earlier releases stored exactly in snapshots. */
   record Count(int events, Optional<String> last) {}
 
-  /** A state that was kept with another scale. */
+  /** A state whose decimal scale changed in the snapshots of earlier releases. */
   record Purse(BigDecimal total) {}
 
   static final String LATE = "late";

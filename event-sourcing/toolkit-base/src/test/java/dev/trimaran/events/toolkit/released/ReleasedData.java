@@ -76,13 +76,13 @@ final class ReleasedData {
     return lines;
   }
 
-  /** A log with the events that a release has written, at the positions that they had there. */
+  /** Returns a log with the events that a release wrote, at their original positions. */
   static MemoryEventLog log(String release) throws IOException {
     var log = new MemoryEventLog();
     long position = 0;
     for (String text : read(release, "log.jsonl")) {
       JsonNode line = JSON.readTree(text);
-      for (; position < line.path("position").asLong(); position++) { // one of the system
+      for (; position < line.path("position").asLong(); position++) { // Gaps were system events.
         append(log, "$other", UUID.randomUUID(), JSON.readTree("{\"type\":\"$any\"}"));
       }
       append(
@@ -142,7 +142,7 @@ final class ReleasedData {
     return all;
   }
 
-  /** Makes the tables that a release has left in a new database. */
+  /** Restores a release's tables into a new database. */
   static void tables(String release, JdbcDatabase database) throws IOException, SQLException {
     try (Connection db = database.getConnection();
         Statement one = db.createStatement()) {

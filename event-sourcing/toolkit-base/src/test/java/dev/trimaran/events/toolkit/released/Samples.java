@@ -38,7 +38,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Events with every kind of component that applications have. They are never changed. */
+/** Events with every kind of component that applications use. Do not change them. */
 final class Samples {
 
   enum Plain {
@@ -46,7 +46,7 @@ final class Samples {
     SHUT
   }
 
-  /** Written as its text. */
+  /** Serialized as its label. */
   enum Labelled {
     BREAD("bread & butter"),
     TEA("tea");
@@ -63,7 +63,7 @@ final class Samples {
     }
   }
 
-  /** Its constants have classes of their own. */
+  /** Each constant has its own subclass. */
   enum Sign {
     PLUS {
       @Override
@@ -97,7 +97,7 @@ final class Samples {
     }
   }
 
-  /** One of its records has a component that is called as the field which tells them apart. */
+  /** One subtype has a component with the same name as the type discriminator, {@code kind}. */
   sealed interface Fee {
     record Flat(String kind, int cents) implements Fee {}
 
@@ -132,7 +132,7 @@ final class Samples {
     record Moments(Instant instant, OffsetDateTime offset, OffsetTime time, Date old)
         implements Event {}
 
-    /** What was written of it lacks the name of the zone. */
+    /** Release 0.1.0 stored this event without the zone ID. */
     record Zoned(ZonedDateTime meeting) implements Event {}
 
     record Spans(Duration duration, Period period, ZoneId zone, ZoneOffset offset)
@@ -142,7 +142,7 @@ final class Samples {
 
     record Choices(Plain plain, Labelled labelled) implements Event {}
 
-    /** Could not be read by those who wrote it. */
+    /** An earlier release could write this event, but could not read it. */
     record Signed(Sign sign) implements Event {}
 
     record Maybes(
@@ -176,13 +176,13 @@ final class Samples {
         Map<LocalDate, List<Sku>> days)
         implements Event {}
 
-    /** Its keys were written as their texts, and read as other records. */
+    /** An earlier release wrote the keys as strings, and read them back as different values. */
     record Basket(Map<Sku, Integer> lines) implements Event {}
 
-    /** As a basket, but could not be read by those who wrote it. */
+    /** Like {@link Basket}, but the earlier release could not read the keys at all. */
     record Booked(Map<Seat, String> seats) implements Event {}
 
-    /** Has more in the log than its component. */
+    /** The stored JSON can also contain the values of the getters. */
     record Derived(int total) implements Event {
       public String getText() {
         return "total " + total;

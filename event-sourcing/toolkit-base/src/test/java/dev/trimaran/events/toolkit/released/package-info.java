@@ -1,5 +1,5 @@
 /**
- * What earlier releases have written is read by this one. The data lies in {@code
+ * Tests that this build reads the data of earlier releases. The data is in {@code
  * src/test/resources/released}, in a directory for each release.
  */
 @NullMarked

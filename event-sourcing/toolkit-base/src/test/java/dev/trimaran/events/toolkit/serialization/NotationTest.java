@@ -67,7 +67,7 @@ class NotationTest {
   }
 
   @Test
-  void aFieldOfAGetterDoesNotMakeAnOldEventForeign() {
+  void readsAnOldEventWithAnExtraFieldFromAGetter() {
     assertThat(read(Billed.class, "{'lines':[],'total':0}", "{'javaClass':'moved.Billed'}"))
         .hasToString("Billed[lines=[], note=null]");
   }

@@ -213,7 +213,7 @@ class RoundTripTest {
         .isEqualTo(event);
   }
 
-  // ---- refused
+  // ---- rejected types and values
 
   interface Open {}
 

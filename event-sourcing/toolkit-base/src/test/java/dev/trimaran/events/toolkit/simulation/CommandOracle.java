@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Checks rules 9 and 13: no command is repeated, dropped, or rejected in silence. */
+/** Checks rules 9 and 13: no command is repeated, dropped, or silently rejected. */
 final class CommandOracle implements ProcessListener {
   private final Simulation world;
   private final Map<String, Set<Billing.Outcome>> outcomes = new HashMap<>();
@@ -66,7 +66,7 @@ final class CommandOracle implements ProcessListener {
         own = step;
       } else if (own != null && step.position() < job.logEnd()) {
         world.require(!step.rejects(note), repeated + "after its rejection");
-        // A step that is on its way can be stored although the log has lost an earlier command.
+        // An in-flight step can be stored although the log has lost an earlier command.
         world.require(
             step.isForRejection() || world.log.losses > 0, repeated + "after a later step");
       }
@@ -121,7 +121,7 @@ final class CommandOracle implements ProcessListener {
     }
     ordered.retainAll(notes);
     notes.retainAll(ordered);
-    // A command that is on its way can overtake a lost command.
+    // An in-flight command can overtake a lost command.
     world.require(
         notes.equals(ordered) || world.log.losses > 0,
         "the commands have the order " + notes + " instead of " + ordered);

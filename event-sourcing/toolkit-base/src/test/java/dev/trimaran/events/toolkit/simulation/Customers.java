@@ -46,7 +46,7 @@ final class Customers {
     return orders.getLast();
   }
 
-  /** Returns an instant that has passed, an instant that may be several tenures away, or null. */
+  /** Returns a past instant, an instant that may be several failovers away, or null. */
   private @Nullable Instant anyInstant() {
     return switch (world.random.nextInt(6)) {
       case 0 -> world.wall().minusSeconds(60);

@@ -6,13 +6,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The inputs of one key. Each must be delivered once and in order, unless it has an allowance. */
+/** The inputs of one key. Each must be delivered once and in order, unless it is exempt. */
 final class Expectation {
   final List<String> inputs = new ArrayList<>();
   final Set<String> optional = new HashSet<>();
   final Set<String> late = new HashSet<>();
 
-  /** Expects the events of an order, with the allowances that all kinds of worker have. */
+  /** Expects the events of an order, with the exemptions that apply to all kinds of worker. */
   Expectation(Simulation world, Shop.Kind kind, String order) {
     for (RecordedEvent recorded : world.log.written("order-" + order)) {
       var event = (Shop.Event) Release.decode(recorded);

@@ -20,7 +20,7 @@ enum Fault {
   FORGET,
   /** The operator erases the steps of processes, and scavenges the log. */
   ERASE,
-  // The following faults can cost an instance its lease.
+  // The following faults can make an instance lose its lease.
   LATENCY,
   PAUSE,
   CRASH,

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.UUID;
 import tools.jackson.databind.JsonNode;
 
-/** Checks that the handler receives each event in order, and again only for a reason. */
+/** Checks that the handler receives each event in order, with no unjustified redelivery. */
 final class HandlerOracle {
   private final Simulation world;
 

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** One start of one worker, with its own clocks. */
+/** One incarnation of a worker, with its own clocks. */
 final class Instance {
 
   /** How far a wall clock can be ahead. No event is written this close before a deadline. */

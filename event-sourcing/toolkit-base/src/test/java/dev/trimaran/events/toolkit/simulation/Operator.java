@@ -64,7 +64,7 @@ final class Operator {
         : admin(kind).list();
   }
 
-  /** Runs commands that no report has asked for. */
+  /** Runs random operator commands that the workers' reports have not advised. */
   void disturb() {
     Shop.Kind kind = world.pick(world.kinds);
     if (world.injects(Fault.ERASE, 25)) {
@@ -130,7 +130,7 @@ final class Operator {
         continue;
       }
       for (Stuck stuck : all) {
-        // A deployment needs no operator (rule 11), but must tolerate an impatient one.
+        // A deployment needs no operator (rule 11), but must tolerate a premature skip.
 
         if (world.injects(Fault.SKIP, 3)) {
           skip(kind, stuck);

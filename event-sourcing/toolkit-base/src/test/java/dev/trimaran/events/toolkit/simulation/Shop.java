@@ -49,7 +49,7 @@ final class Shop {
   /** Cancels the deadline too, but only the latest release follows it. */
   record Waived(String order, int number) implements Event {}
 
-  /** Has personal data, which the process remembers and sends with later commands. */
+  /** Has personal data, which the process stores and sends with later commands. */
   record Signed(String order, int number, String email) implements Event {}
 
   /** Sends a last command and ends the process. */

@@ -182,7 +182,7 @@ final class SimulatedLog {
       }
       world.erasures.written(event, instance.job());
     }
-    // A random loss rarely takes a step or a command and leaves the event that caused it.
+    // A random loss rarely removes a step or a command but keeps the event that caused it.
     if (instance.kind == Shop.Kind.PROCESS && world.injects(Fault.LOST_TAIL, 60)) {
       loseTail(1 + world.random.nextInt(2));
     }

@@ -50,7 +50,7 @@ final class Simulation implements AutoCloseable {
   /** The replaced instances whose abandoned jobs still run. */
   private final List<Instance> retired = new ArrayList<>();
 
-  /** The kinds of which an instance that follows the added type has started. */
+  /** The kinds of worker that have started an instance that follows the added event type. */
   final Set<Shop.Kind> upgraded = EnumSet.noneOf(Shop.Kind.class);
 
   private final Accounts accounts = new Accounts(this);

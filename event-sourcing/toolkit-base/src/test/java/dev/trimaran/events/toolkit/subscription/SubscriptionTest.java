@@ -111,7 +111,7 @@ class SubscriptionTest {
         .hasMessageContaining("must read a query forwards");
   }
 
-  /** Unavailable to its first readers. */
+  /** A log whose first reads fail as unavailable. */
   private static final class Flaky extends ForwardingEventLog {
 
     private final AtomicInteger failures;

@@ -66,7 +66,7 @@ class LagMeterTest {
   }
 
   @Test
-  void theLagKeepsAgingDuringAnOutage() {
+  void theLagAgeKeepsGrowingDuringAnOutage() {
     append(new Paid(), 3);
     report(0, 0);
     isDown = true;

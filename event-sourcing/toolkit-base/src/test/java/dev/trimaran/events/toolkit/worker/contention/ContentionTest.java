@@ -78,7 +78,7 @@ class ContentionTest {
   }
 
   @Test
-  void anUrgentThreadPassesTheQueue() {
+  void admitsAnUrgentThreadBeforeQueuedThreads() {
     var gate = new Gate(1, Duration.ofDays(1));
     List<Boolean> admitted = new CopyOnWriteArrayList<>();
     try (Permit unusedFirst = gate.enter()) {

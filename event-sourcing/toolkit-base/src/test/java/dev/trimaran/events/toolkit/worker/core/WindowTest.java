@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Rule 15: keys run in parallel, and each key in order. */
+/** Keys run in parallel, and each key in order (rule 15 of docs/internals/toolkit.md). */
 class WindowTest {
   private static final WorkerInput STOP = new WorkerInput.Close(true);
 
@@ -166,7 +166,7 @@ class WindowTest {
   }
 
   @Test
-  void sharesTheCallsBetweenOverdueDeadlinesAndNewEvents() {
+  void dividesTheConcurrencyBetweenOverdueDeadlinesAndNewEvents() {
     var shell = processes(4);
     List.of(keys("due", 100)).forEach(key -> shell.timers.add(deadline(key, 0)));
     assertThat(shell.tick().calls()).hasSize(4);
@@ -178,7 +178,7 @@ class WindowTest {
   }
 
   @Test
-  void sharesTheCallsBetweenRetriesAndNewEvents() {
+  void dividesTheConcurrencyBetweenRetriesAndNewEvents() {
     var shell = handler(4).append(keys("old", 100));
     shell.log.forEach(
         event -> shell.backlogs.add(new StoredBacklog(event.key(), event.position(), null, "")));
