@@ -17,7 +17,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The only copy of the keys is not lost by writing it again. */
+/** Overwriting the key file must not lose keys, because the file may be their only copy. */
 final class KeyFileTest {
 
   private static final SubjectKey ANNA = key("anna", 1, "a");
@@ -34,7 +34,7 @@ final class KeyFileTest {
   }
 
   @Test
-  void aClusterThatLacksKeysDoesNotReplaceThem() throws IOException {
+  void rejectsAnUpdateThatWouldLoseKeysFromTheFile() throws IOException {
     KeyFile file = new KeyFile(directory.resolve("keys.bin"));
     file.checkNothingIsLost(List.of());
     file.write(List.of(ANNA, BERT));

@@ -48,7 +48,7 @@ class DemoReportTest {
   }
 
   @Test
-  void aCheckOfNewWritesKeepsEarlierLosses() {
+  void anIncrementalCheckStillCountsEarlierLostWrites() {
     var store = new ForgetfulStore();
     var load = new RecordedLoad(store, Duration.ZERO);
     IntStream.range(0, 4).forEach(load::write);

@@ -33,7 +33,7 @@ class ClusterDirectoryTest {
         "~/c, --dir '~/c'"
       })
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX paths")
-  void theOptionCanBePastedIntoAShell(String path, String option) {
+  void quotesTheDirectoryOptionForAShell(String path, String option) {
     assertThat(new WritableDirectory(Path.of(path)).dirOption()).isEqualTo(option);
   }
 

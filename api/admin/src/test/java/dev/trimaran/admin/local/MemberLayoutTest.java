@@ -16,7 +16,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The directory of a local cluster whose members differ from its founders. */
+/** Tests the directory of a local cluster after membership changes. */
 class MemberLayoutTest {
 
   private static final Layout THREE =

@@ -87,7 +87,7 @@ class EtcdClientTest {
             try (Socket connection = server.accept()) {
               behavior.serve(connection);
             } catch (IOException ignored) {
-              // The client has gone, or the test is over.
+              // The client has disconnected, or the test has finished.
             }
           }
         });
@@ -98,7 +98,7 @@ class EtcdClientTest {
     return "127.0.0.1:" + FreePorts.pick();
   }
 
-  /** Reads the headers and the body of a request, asking for the body where the client waits. */
+  /** Reads the headers and body of a request, and sends 100 Continue if the client expects it. */
   private void take(Socket connection) throws IOException {
     InputStream in = connection.getInputStream();
     StringBuilder head = new StringBuilder();
@@ -143,7 +143,7 @@ class EtcdClientTest {
   }
 
   @Test
-  void aRefusalKeepsItsCodeAndText() throws IOException {
+  void reportsTheCodeAndMessageOfARejectedRequest() throws IOException {
     String text = "etcdserver: requested lease not found";
     String body = "{\"error\":\"" + text + "\",\"message\":\"" + text + "\",\"code\":5}";
     KvException refused =
@@ -179,7 +179,7 @@ class EtcdClientTest {
     assertThat(failure.text()).contains("refused");
   }
 
-  /** The server may have written before it hung up, so the client must not write again. */
+  /** The server may have applied the put before it disconnected, so the client must not retry. */
   @Test
   void aPutWithoutAResponseIsSentOnce() throws IOException {
     KvException lost = failure(client(port(this::take), gateway(200, "{}")), EtcdCall.PUT);

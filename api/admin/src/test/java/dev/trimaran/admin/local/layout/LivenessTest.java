@@ -23,7 +23,7 @@ class LivenessTest {
     "(a) Z) S 1 2, true",
     "(a) S) Z 1 2, false",
   })
-  void aZombieHasExited(String line, boolean running) throws IOException {
+  void treatsAZombieProcessAsExited(String line, boolean running) throws IOException {
     ProcessHandle own = ProcessHandle.current();
     Path stat = processes.resolve(own.pid() + "/stat");
     Files.createDirectories(stat.getParent());

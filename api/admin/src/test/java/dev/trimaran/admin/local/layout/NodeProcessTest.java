@@ -21,7 +21,7 @@ class NodeProcessTest {
     return new NodeProcess(directory.resolve("process"), new Liveness(directory));
   }
 
-  /** The kernel's table has this process, begun at a tick of a run of the machine. */
+  /** Writes a fake /proc entry for this process, with the given start tick and boot ID. */
   private void begun(long tick, String run) throws IOException {
     Path stat = directory.resolve(own.pid() + "/stat");
     Files.createDirectories(stat.getParent());
@@ -42,7 +42,7 @@ class NodeProcessTest {
     assertThat(process().state()).isEqualTo(NodeProcess.State.STOPPED);
   }
 
-  /** The JDK reckons a start from the wall clock as it is now, not as it was then. */
+  /** The JDK derives a process's start time from the wall clock, so an adjustment changes it. */
   @Test
   void findsAProcessAfterAClockAdjustment() throws IOException {
     begun(700, "first");

@@ -28,7 +28,7 @@ class PortCheckTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"127.0.0.1", "0.0.0.0", "::1"})
-  void aPortOnWhichAProgramAnswersIsNotUsed(String host) throws IOException {
+  void rejectsAPortOnWhichAnotherProgramListens(String host) throws IOException {
     try (var other = listen(host, base)) {
       assertThat(PortCheck.isFree(other.getLocalPort())).isFalse();
       assertThatThrownBy(() -> PortCheck.requireFree(layout, layout.members()))

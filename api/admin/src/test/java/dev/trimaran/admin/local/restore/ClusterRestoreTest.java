@@ -27,7 +27,8 @@ class ClusterRestoreTest {
   private final List<Process> processes = new ArrayList<>();
 
   /**
-   * Restores by shell scripts, one for each node; the last begins when the one before has ended.
+   * Runs one shell script as each node's restore. The last script starts after the previous script
+   * has exited.
    */
   private void restore(String... scripts) throws IOException, InterruptedException {
     WritableDirectory cluster = new WritableDirectory(directory);

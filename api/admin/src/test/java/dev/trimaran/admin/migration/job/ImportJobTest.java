@@ -121,7 +121,7 @@ class ImportJobTest {
   }
 
   @Test
-  void ownedDataSurvivesAPartialWriteAndCompactionClaimsNothing() throws IOException {
+  void theOwnershipFileSurvivesATornWriteAndCompactionAddsNoEntries() throws IOException {
     ImportJob job = job();
     ImportState state = begin(job, "a", "b", true);
     new OwnedData(job, state).add(Collections.nCopies((int) OwnedData.MAX_OBSOLETE + 9, 1L));
@@ -134,7 +134,7 @@ class ImportJobTest {
   }
 
   @Test
-  void cutsOverAtOnceUnlessItFollowsChanges() {
+  void aOneTimeImportDoesNotWaitForACutover() {
     assertThat(job().awaitCutover(Duration.ZERO)).isTrue();
   }
 
