@@ -21,7 +21,7 @@ class ClassUnloadingTest {
   public record Setting(String value) {}
 
   @Test
-  void aClosedClientKeepsNoClassOfItsValues() throws Exception {
+  void aClosedClientAllowsValueClassesToBeUnloaded() throws Exception {
     var loader =
         withReloadedValue(value -> {
           try (var unused = Trimaran.connect("trimaran://127.0.0.1:" + FreePorts.pick())) {
@@ -35,7 +35,7 @@ class ClassUnloadingTest {
   }
 
   @Test
-  void aClosedLogKeepsNoClassOfItsEvents() throws Exception {
+  void aClosedLogAllowsEventClassesToBeUnloaded() throws Exception {
     var loader =
         withReloadedValue(event -> {
           try (var unused = new MemoryEventLog()) {

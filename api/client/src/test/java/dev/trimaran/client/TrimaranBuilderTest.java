@@ -76,7 +76,7 @@ class TrimaranBuilderTest {
   }
 
   @Test
-  void aRedisUriNamesTheMethodThatTakesIt() {
+  void theErrorForARedisUriNamesTheBuilderMethodToUse() {
     assertThatThrownBy(() -> Trimaran.connect("redis://127.0.0.1"))
         .hasMessageContaining("builder().redis(");
   }

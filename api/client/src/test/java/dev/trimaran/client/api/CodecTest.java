@@ -57,7 +57,7 @@ class CodecTest {
   }
 
   @Test
-  void loadsNoClassByANameInTheData() {
+  void doesNotLoadClassesNamedInTheData() {
     assertRejected(Named.class, "{\"type\":\"java.lang.String\"}", "class names");
     assertRejected(Shape.class, "{\"@class\":\"" + Square.class.getName() + "\"}", "class names");
   }

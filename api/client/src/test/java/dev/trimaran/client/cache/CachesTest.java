@@ -195,7 +195,7 @@ class CachesTest {
   }
 
   @Test
-  void aPartlyAppliedWriteIsNotRejected() {
+  void aPartlyAppliedWriteHasAnUnknownOutcome() {
     Collections.addAll(script, "+OK", "-OOM full");
     assertThatThrownBy(() -> cache.putAll(Map.of("a", "v", "b", "v")))
         .isInstanceOf(OutcomeUnknown.class);

@@ -49,7 +49,7 @@ class NearCacheTest {
   }
 
   @Test
-  void isBounded() {
+  void limitsTheNumberOfEntries() {
     near.release(near.reserve(KEY));
     assertThat(near.size()).isZero();
     for (byte i = 0; i < 100; i++) {

@@ -18,7 +18,7 @@ class OutagesTest {
   }
 
   @Test
-  void oneSlowCallAmongAnsweredCallsIsNoOutage() {
+  void oneSlowCallAmongSuccessfulCallsIsNotAnOutage() {
     var suspects = outages.suspect(KEY, WRITES);
     outages.answered(KEY, WRITES);
     timeOut(suspects);

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.annotation.JsonDeserialize;
 
-/** A value is read back equal or is rejected, and a key never shares its bytes with another. */
+/** A value survives a round trip or is rejected, and different keys have different encodings. */
 @SuppressWarnings("NullAway")
 @Tag("jdk")
 class JsonValuesTest {
@@ -157,7 +157,7 @@ class JsonValuesTest {
   record Fixed(@JsonDeserialize(as = Walk.class) Step step) {}
 
   @Test
-  void acceptsWhatAnnotationsAskForAndKeepsItsBytes() {
+  void encodesValuesAsTheirJacksonAnnotationsSpecify() {
     assertThat(
             json(
                 Profile.class,
@@ -181,7 +181,7 @@ class JsonValuesTest {
 
   @Test
   @Tag("seeded")
-  void closedTypesSurviveWithoutACheck() {
+  void typesExemptFromTheRoundTripCheckSurviveARoundTrip() {
     assertThat(ClosedTypes.contains(Route.class)).isTrue();
     Codec<Route> codec = Codec.of(Route.class);
     Seeds.forEach(

@@ -26,7 +26,7 @@ class CredentialsFileTest {
   }
 
   @Test
-  void readsTheLoginsAndResolvesPathsAgainstTheFile() throws IOException {
+  void readsCredentialsAndResolvesPathsRelativeToTheFile() throws IOException {
     var read =
         read(
             "\uFEFF# production\r\ntls-ca=a\r\n\r\n cache-tls-ca = b\nkv-user = root\nkv-password-file = a\n"

@@ -63,7 +63,8 @@ class EndpointsTest {
           EVENTS | esdb://a?tlsVerifyCert=false    | always verified
           EVENTS | esdb://a?tls=no                 | true or false
           """)
-  void explainsWhatItRejectsWithoutThePassword(Service service, String text, String why) {
+  void explainsAnInvalidEndpointWithoutRevealingThePassword(
+      Service service, String text, String why) {
     assertThatThrownBy(() -> Endpoints.parse(service, text))
         .isInstanceOf(TrimaranException.class)
         .hasMessageContaining(why)

@@ -39,7 +39,7 @@ class TimetableTest {
   }
 
   @Test
-  void endsWithItsSchedule() {
+  void hasNoUpcomingPeriodAfterTheLastScheduledTime() {
     var once = new Timetable(after -> Optional.of(at(5)).filter(after::isBefore), at(0));
     assertThat(once.upcoming(at(6))).isEqualTo(at(5));
     once.advance(at(6));

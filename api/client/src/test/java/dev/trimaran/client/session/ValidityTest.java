@@ -9,7 +9,7 @@ class ValidityTest {
   private final Validity validity = new Validity(Duration.ofNanos(1000), 0);
 
   @Test
-  void countsFromWhenTheRenewalWasSentLessAMargin() {
+  void measuresValidityFromTheSendTimeOfARenewalMinusAMargin() {
     validity.acknowledge(200, 800);
     assertThat(validity.remainingNanos(800)).isEqualTo(300);
     assertThat(validity.nanosUntilRenewal(800)).isNegative();
@@ -17,7 +17,7 @@ class ValidityTest {
   }
 
   @Test
-  void ignoresAnAcknowledgementAfterTheEnd() {
+  void ignoresARenewalThatIsAcknowledgedAfterExpiry() {
     validity.acknowledge(800, 900);
     assertThat(validity.remainingNanos(901)).isZero();
     assertThat(validity.remainingNanos(899)).as("a thread that read the clock earlier").isZero();
