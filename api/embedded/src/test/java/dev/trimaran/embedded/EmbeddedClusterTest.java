@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three instances with the same configuration, from their first start to a restart of all. */
+/** Tests three identically configured members, from their first start to a full restart. */
 @Tag("slow")
 @Timeout(600)
 class EmbeddedClusterTest {

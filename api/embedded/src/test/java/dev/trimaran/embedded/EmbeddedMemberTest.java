@@ -247,7 +247,7 @@ class EmbeddedMemberTest {
   }
 
   @Test
-  void theOwnClientHasThePermissionsOfItsLogin() {
+  void theMembersClientHasThePermissionsOfItsUser() {
     try (var member = builder().client(client -> client.login("a", "secret")).start()) {
       checkPermissions(member, InsecureChannelCredentials.create());
     }

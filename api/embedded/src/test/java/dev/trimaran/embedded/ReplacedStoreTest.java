@@ -32,7 +32,7 @@ class ReplacedStoreTest {
   }
 
   @Test
-  void aWatchStartsBeforeItsStoreAndNoticesAnotherWithTheSameIdAndRevision(
+  void aWatchWaitsForItsStoreAndDetectsAReplacementWithTheSameIdAndRevision(
       @TempDir Path first, @TempDir Path second) throws InterruptedException {
     startWith(second, "second").close();
     try (Trimaran client =
