@@ -149,7 +149,7 @@ class CacheBehaviorTest {
   }
 
   @Test
-  void takesOverTheExpiryOfCaffeineAndRedis(CapturedOutput output) {
+  void inheritsTheTtlFromCaffeineAndRedisSettings(CapturedOutput output) {
     var caffeine =
         cluster.withPropertyValues("spring.cache.caffeine.spec=maximumSize=5, expireAfterWrite=2d");
     assertExpiresIn(2, caffeine);
@@ -177,7 +177,7 @@ class CacheBehaviorTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void oneBeanEncodesAllTypes(boolean isDistributed) {
+  void oneCodecBeanCanApplyToAllValueTypes(boolean isDistributed) {
     boxes(isDistributed)
         .withBean(UpperCase.class)
         .run(context -> {

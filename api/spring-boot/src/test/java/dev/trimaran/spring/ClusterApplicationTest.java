@@ -348,7 +348,7 @@ class ClusterApplicationTest {
               .stop(() -> finishedBeforeStop.complete(job.hasFinished));
           trimaran
               .counter("round-trip")
-              .incrementAndGet(); // Gives a wrong stop time to interrupt the run.
+              .incrementAndGet(); // Gives a faulty stop() time to interrupt the job.
           job.finish.countDown();
           assertThat(finishedBeforeStop.get()).isTrue();
           int runs = job.runs.get();

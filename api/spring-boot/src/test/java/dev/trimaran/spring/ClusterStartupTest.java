@@ -23,7 +23,7 @@ import org.springframework.cache.interceptor.LoggingCacheErrorHandler;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** What the properties select, and the mistakes that fail at startup. No server runs. */
+/** Tests the cluster properties, and configuration errors at startup. No server runs. */
 @Tag("slow")
 class ClusterStartupTest {
   private final String uri = Applications.unusedUri();
@@ -77,7 +77,7 @@ class ClusterStartupTest {
   }
 
   @Test
-  void rejectsWhatNeedsAClusterWithoutOne() {
+  void rejectsClusterFeaturesIfNoClusterIsConfigured() {
     fails(
         Applications.runner().withPropertyValues("trimaran.cluster.namespace=a"),
         "select no cluster");
@@ -154,7 +154,7 @@ class ClusterStartupTest {
   }
 
   @Test
-  void rejectsJobsThatCannotRunOnce() {
+  void rejectsJobsThatCannotBeScheduledOncePerCluster() {
     fails(remote.withBean(Delay.class), "a fixed delay has no periods");
     fails(remote.withBean(Unscheduled.class), "exactly one @Scheduled");
     fails(remote.withBean(Asynchronous.class), "it is asynchronous");

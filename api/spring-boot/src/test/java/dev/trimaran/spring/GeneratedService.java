@@ -27,7 +27,7 @@ import javax.tools.ToolProvider;
 final class GeneratedService {
   private static final int EVERYDAY_METHODS = 24;
 
-  /** Where a hit of the default cache must be a hit too, from the strictest rule to the weakest. */
+  /** The instances that must have a hit whenever the default cache has one, strictest first. */
   enum Hits {
     EVERYWHERE,
     /** No declaration mentions the value's class, so another instance may not know it. */
@@ -185,7 +185,7 @@ final class GeneratedService {
       }
       """;
 
-  /** Neither JVM can read the other's claim. A win counts as a miss. */
+  /** Neither JVM can decode the other's value. A successful putIfAbsent counts as a miss. */
   private static final String PUT_IF_ABSENT =
       """
       public Object get$(Object key, long version, Runnable miss) {

@@ -185,8 +185,7 @@ final class InterleavedCalls implements AutoCloseable {
     Load running = key.loads.stream().filter(load -> load.isShared).findFirst().orElse(null);
     var load = new Load(caller, key);
     if (running != null && load.isShared) {
-      // The reader may wait for that load. The same result is due whether or not it arrives in
-      // time.
+      // The reader may join the running load. The expected result is the same either way.
       Thread.yield();
       finish(running);
     }

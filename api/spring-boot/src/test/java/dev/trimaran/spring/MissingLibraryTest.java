@@ -12,7 +12,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
-/** A property whose library is not there is an error that names the dependency. */
+/** If a property needs a missing library, the error names the dependency. */
 class MissingLibraryTest {
 
   private final ApplicationContextRunner runner =
@@ -39,7 +39,7 @@ class MissingLibraryTest {
   }
 
   @Test
-  void withoutSuchPropertiesNothingIsMissing() {
+  void startsIfNoPropertyNeedsTheMissingLibrary() {
     runner.run(context -> assertThat(context).hasNotFailed());
   }
 }

@@ -18,7 +18,7 @@ import java.time.DayOfWeek;
  * request and each reply is one line. The process exits at the end of its input.
  */
 final class SecondJvm implements ServiceInstance, AutoCloseable {
-  /** Distinguishes a reply from the log. */
+  /** The prefix that distinguishes a reply from log output. */
   private static final String REPLY = "reply ";
 
   private final Process process;

@@ -74,7 +74,7 @@ import org.springframework.http.ResponseEntity;
  */
 final class TypedCacheSamples {
 
-  /** An entity that equals another by its ID. */
+  /** An entity whose {@code equals} compares only the ID. */
   static class Customer {
     final long id;
     final String name;

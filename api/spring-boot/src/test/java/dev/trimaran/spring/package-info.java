@@ -1,4 +1,4 @@
-/** Applications of Spring Boot with the starter. */
+/** Tests of Spring Boot applications that use the starter. */
 @NullMarked
 package dev.trimaran.spring;
 

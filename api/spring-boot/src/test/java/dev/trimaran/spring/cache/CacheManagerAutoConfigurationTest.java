@@ -25,7 +25,7 @@ import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.cache.support.NoOpCacheManager;
 
-/** Beside Spring Boot's own configuration of caches. */
+/** Tests the cache manager together with Spring Boot's own cache auto-configuration. */
 class CacheManagerAutoConfigurationTest {
 
   record Book(String title) implements Serializable {}
@@ -142,7 +142,7 @@ class CacheManagerAutoConfigurationTest {
   }
 
   @Test
-  void cachesAreMeasured() {
+  void publishesCacheMetrics() {
     runner
         .withBean(SimpleMeterRegistry.class)
         .withPropertyValues("trimaran.cache.caches.books.time-to-live=2h")

@@ -27,7 +27,7 @@ class CacheOutageTest {
   static class Application {}
 
   @Test
-  void valuesThatWereChangedDuringAnOutageDoNotReturn() {
+  void doesNotServeStaleValuesAfterAnOutage() {
     try (var cluster = TrimaranCluster.builder().cache().build().start()) {
       new ApplicationContextRunner()
           .withUserConfiguration(Application.class)

@@ -252,7 +252,7 @@ class CacheTransactionsTest {
   }
 
   @Test
-  void aValueThatMayNotFitLeavesNoOldValue() {
+  void anOversizedPutLeavesNoStaleValue() {
     cache.put("k", "old");
     commit(() -> {
       cache.put("k", new byte[2 << 20]);

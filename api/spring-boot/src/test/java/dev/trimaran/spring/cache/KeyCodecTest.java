@@ -59,7 +59,7 @@ class KeyCodecTest {
         () -> new Point(1, 2));
   }
 
-  /** A class that only its own equals compares. */
+  /** A class that can be compared only with its own {@code equals} method. */
   private static final class Point {
     private final int x;
     private final int y;

@@ -20,7 +20,7 @@ class OversizedEntriesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"proto-max-bulk-len", "client-query-buffer-limit"})
-  void failNoCallAndLeaveNoOldValue(String limit) {
+  void oversizedEntriesCauseNoErrorsOrStaleValues(String limit) {
     try (var server = new Jedis(CLUSTER.redisUri(), (int) Await.TIMEOUT.toMillis())) {
       server.configSet(limit, "1mb");
       new ApplicationContextRunner()

@@ -13,7 +13,7 @@ class StaleKeysTest {
   @Test
   @SuppressWarnings("unchecked")
   void closingRepeatsAFailedEviction() {
-    // The background thread never succeeds, so only close() can erase the mark.
+    // The background thread always fails, so only close() can evict the stale keys.
     var admitted = new AtomicReference<Thread>();
     Object cache =
         Proxy.newProxyInstance(

@@ -53,7 +53,7 @@ class TrimaranCacheTest {
   }
 
   @Test
-  void nullIsAValue() {
+  void cachesNullValues() {
     cache.put("k", null);
     assertThat(cache.get("k")).isNotNull().extracting(Cache.ValueWrapper::get).isNull();
     assertThat(cache.get("k", () -> "loaded")).isNull();
@@ -64,7 +64,7 @@ class TrimaranCacheTest {
   }
 
   @Test
-  void oneOfManyThreadsLoads() throws Exception {
+  void concurrentMissesCallTheLoaderOnce() throws Exception {
     var loads = new AtomicInteger();
     var begun = new CountDownLatch(1);
     List<Future<String>> answers = new ArrayList<>();
@@ -127,7 +127,7 @@ class TrimaranCacheTest {
   }
 
   @Test
-  void thereIsALimitToTheNumberOfCaches() {
+  void limitsTheNumberOfCaches() {
     for (int i = 1; i < TrimaranCaches.MAX_CACHES; i++) {
       caches.getCache("cache " + i).put("k", "v");
     }

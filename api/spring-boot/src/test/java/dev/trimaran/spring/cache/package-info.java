@@ -1,4 +1,4 @@
-/** Spring's caches in the embedded cache. */
+/** Tests of the implementations of Spring's cache abstraction. */
 @NullMarked
 package dev.trimaran.spring.cache;
 

@@ -33,7 +33,7 @@ class EventLogHealthTest {
   }
 
   @Test
-  void aLogThatAnswersIsUp() {
+  void reportsAReachableLogAsUp() {
     runner
         .withBean(MemoryEventLog.class)
         .run(context -> {

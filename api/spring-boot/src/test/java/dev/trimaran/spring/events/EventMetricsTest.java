@@ -67,7 +67,7 @@ class EventMetricsTest {
   }
 
   @Test
-  void aProjectionIsMeasured() {
+  void publishesProjectionMetrics() {
     Projection deposits =
         Projection.named("deposits")
             .schema("CREATE TABLE {deposits} (amount INTEGER)")
@@ -89,7 +89,7 @@ class EventMetricsTest {
   }
 
   @Test
-  void aProcessIsMeasured() {
+  void publishesProcessMetrics() {
     Decider<Input<Deposited>, Integer, Action> broken =
         Decider.of(
             0,

@@ -72,7 +72,7 @@ class EventStoreAutoConfigurationTest {
   }
 
   @Test
-  void aDirectoryInUseIsAnErrorOfItsProperty() {
+  void aDirectoryInUseFailsStartupWithItsPath() {
     embedded()
         .run(first ->
             embedded()
@@ -103,7 +103,7 @@ class EventStoreAutoConfigurationTest {
   }
 
   @Test
-  void withoutEventsThereIsNoStore() {
+  void createsNoEventStoreBeansWithoutConfiguration() {
     new ApplicationContextRunner()
         .withConfiguration(AutoConfigurations.of(EventStoreAutoConfiguration.class))
         .run(context ->

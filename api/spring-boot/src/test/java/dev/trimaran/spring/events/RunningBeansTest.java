@@ -209,7 +209,7 @@ class RunningBeansTest {
   }
 
   @Test
-  void runsAreClosedConcurrently() {
+  void closesRunningWorkersConcurrently() {
     var closing = new CountDownLatch(2);
     var runs =
         new Runs<String>(

@@ -116,7 +116,7 @@ class SecureConnectionTest {
   }
 
   @Test
-  void aConnectionStringCarriesNodesLoginAndTimeout() throws IOException {
+  void aConnectionStringSetsNodesCredentialsAndTimeout() throws IOException {
     RemoteConfig config =
         RemoteConfig.ofConnectionString(
             "esdb://ann:p%40s+s@a:1,b,[::1]/?TLS=false&defaultDeadline=1500");

@@ -1,4 +1,4 @@
-/** The event store as beans. */
+/** Tests of the event store's auto-configuration. */
 @NullMarked
 package dev.trimaran.spring.events;
 

@@ -57,7 +57,7 @@ class GraphCodecTest {
   }
 
   @Test
-  void keepsTheJdksValues() {
+  void jdkValuesSurviveARoundTrip() {
     for (Object value :
         List.of(
             Locale.CANADA_FRENCH,
@@ -136,7 +136,7 @@ class GraphCodecTest {
   }
 
   @Test
-  void namesTheFieldThatCannotBeKept() {
+  void theErrorNamesTheFieldThatCannotBeEncoded() {
     for (Object content :
         List.of(
             (Runnable) () -> {},
