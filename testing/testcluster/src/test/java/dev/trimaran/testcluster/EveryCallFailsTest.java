@@ -218,7 +218,7 @@ class EveryCallFailsTest {
   }
 
   @Test
-  void aNameSelectsTheSameCallOrNone() {
+  void replaysACallByNameAndFailsIfTheCallIsMissing() {
     var name = Map.of("trimaran.call", "INCRBY-balance:LOSE_REPLY");
     Samples.run = 3;
     assertThat(run(selectMethod(Samples.class, "chargesAfterPolls"), name))

@@ -118,7 +118,7 @@ class GrpcFaultsTest {
   }
 
   @Test
-  void aDelayedRequestIsExecutedAfterItsClientHasGivenUp() throws Exception {
+  void aDelayedRequestIsExecutedAfterItsClientHasTimedOut() throws Exception {
     var events = watch(0);
     events.read();
     cluster.onRequest("Put").delay(Duration.ofSeconds(3));

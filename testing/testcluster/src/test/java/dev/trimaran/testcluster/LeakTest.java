@@ -30,7 +30,7 @@ class LeakTest {
   private static final int COLLECTIONS = 5;
 
   @Test
-  void closedClustersLeaveNothingBehind() throws IOException, ReflectiveOperationException {
+  void closedClustersLeakNoResources() throws IOException, ReflectiveOperationException {
     // The first cluster opens the jars, and starts the JDK's own threads.
     useCluster(3);
     fillPortReservations();

@@ -81,7 +81,7 @@ class RedisFaultsTest {
   }
 
   @Test
-  void aTransactionFailsAsAWhole() {
+  void rejectingOneCommandFailsTheWholeTransaction() {
     RequestFault fault = cluster.onRequest("INCR").key("b").reject();
     var transaction = redis.multi();
     transaction.set("a", "1");
@@ -92,7 +92,7 @@ class RedisFaultsTest {
   }
 
   @Test
-  void aDelayedRequestIsOvertakenAndEndsWithItsTest() {
+  void aDelayedRequestDoesNotBlockOthersAndIsDiscardedOnReset() {
     RequestFault fault = cluster.onRequest("SET").key("late").delay(Duration.ofHours(1));
     try (var impatient = new Jedis(cluster.redisUri(), CLIENT_TIMEOUT_MS)) {
       impatient.getConnection().setSoTimeout(200);
@@ -226,7 +226,7 @@ class RedisFaultsTest {
   }
 
   @Test
-  void anEvictionIsCountedAsOne() {
+  void anInjectedEvictionRemovesTheKeyAndCountsInEvictedKeys() {
     redis.set("a", "1");
     cluster.evict("a");
     assertThat(redis.exists("a")).isFalse();

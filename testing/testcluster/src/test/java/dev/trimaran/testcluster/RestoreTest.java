@@ -25,7 +25,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.StreamEntryID;
 import redis.clients.jedis.params.XReadGroupParams;
 
-/** The cache and the key-value store return to captured data under their running clients. */
+/** Restores the cache and the key-value store to captured data while their clients run. */
 @Tag("slow")
 class RestoreTest {
 

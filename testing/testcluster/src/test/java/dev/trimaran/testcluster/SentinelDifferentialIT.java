@@ -31,7 +31,7 @@ class SentinelDifferentialIT {
 
     void awaitReplication();
 
-    /** Keeps the following writes from the replica. */
+    /** Prevents subsequent writes from reaching the replica. */
     void delayReplication();
 
     void failOver();

@@ -155,7 +155,7 @@ class SentinelTest {
   }
 
   @Test
-  void aReplicaNeverHoldsAPartOfAScript() {
+  void replicatesTheWritesOfAScriptAtomically() {
     Jedis writer = primary();
     String increment = "for i = 1, 500 do redis.call('incr', 'count' .. i) end";
     writer.eval(increment);

@@ -177,7 +177,7 @@ class WaitingWorkersTest {
 
     private static final ByteSequence NAME = ByteSequence.from("job", UTF_8);
 
-    /** Without jetcd, whose own retries would hide the failure. */
+    /** Bypasses jetcd, whose own retries would hide the failure. */
     private final ManagedChannel etcd =
         Grpc.newChannelBuilder(
                 cluster.etcdEndpoints().getFirst().getAuthority(),
