@@ -66,7 +66,7 @@ class CacheClusterIT {
     assertThat(cluster.run("cache get key:7")).isEqualTo("key:7\n");
     assertThat(cluster.run("status")).contains("unreachable", "ring: 2 of 3 nodes alive");
 
-    // Only an accepted start cancels the node's pending restart.
+    // A rejected "up" command does not cancel the node's pending restart.
     assertThat(cluster.attempt("up --chaos").err()).contains("--chaos");
     assertThat(cluster.directory.resolve("faults.json")).content().doesNotContain("resume");
     cluster.run("up");

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks the CLI's standard output, standard error and exit codes. */
 class CliTest {
 
-  /** Not the default, where the developer may be running a cluster. */
+  /** Avoids the default ports, on which the developer may be running a cluster. */
   private static final int PORT_BASE = FreePorts.pickBase();
 
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -106,7 +106,7 @@ class CommandLineTest {
   }
 
   @Test
-  void helpMayFollowAGroup() {
+  void aCommandGroupHasAHelpSubcommand() {
     assertThat(Invocation.of("kv help put").out()).contains("Usage: trimaran kv put");
   }
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One address and one credentials file reach all systems of a cluster. */
+/** The CLI needs only one address and one credentials file to reach all systems of a cluster. */
 @Tag("slow")
 class DiscoveryTest {
 

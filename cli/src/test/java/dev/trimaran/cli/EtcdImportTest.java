@@ -192,7 +192,7 @@ class EtcdImportTest {
   }
 
   @Test
-  void resumesFromAStateFileWithoutAMark() throws IOException {
+  void resumesFromAStateFileInTheOldFormat() throws IOException {
     script.beforeCutover = () -> delete(target.client(), "key-000002");
     assertRejected(run("--follow"), 1, "differ");
     Path state = directory.resolve("state");

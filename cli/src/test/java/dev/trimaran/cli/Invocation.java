@@ -14,7 +14,7 @@ import java.util.List;
 /** The result of running the command in this process, with empty standard input. */
 public record Invocation(int exit, String out, String err) {
 
-  /** Gives the output the same line ends on every platform. */
+  /** Normalizes line endings across platforms. */
   public Invocation {
     out = out.replace(System.lineSeparator(), "\n");
     err = err.replace(System.lineSeparator(), "\n");

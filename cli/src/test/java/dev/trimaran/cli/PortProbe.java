@@ -97,7 +97,7 @@ record PortProbe(Port port, String address, Path authority) {
     Socket socket = new Socket(uri.getHost(), uri.getPort());
     socket.setSoTimeout(TIMEOUT_MS);
     if (port == Port.CACHE_BUS) {
-      // On the bus the acceptor speaks first, and TLS starts after its challenge.
+      // On the cluster bus, the server sends a challenge before the TLS handshake starts.
       var input = new DataInputStream(socket.getInputStream());
       input.skipNBytes(input.readInt());
     }

@@ -182,7 +182,7 @@ class PostgresImportIT {
   }
 
   @Test
-  void needsAMasterKeyAndRepeatsErasures(@TempDir Path directory) throws Exception {
+  void requiresAMasterKeyAndAppliesErasuresToTheTarget(@TempDir Path directory) throws Exception {
     move("home-1", "ann", "Elm");
     move("home-2", "bob", "Oak");
     move("home-3", "cy", "Ash");

@@ -279,7 +279,7 @@ class SecureClusterIT {
   @EnumSource(Port.class)
   void aForeignCertificateIsRejected(Port port) throws Exception {
     PortProbe probe = PortProbe.of(cluster, port);
-    // Each of the cluster's two CAs is foreign to the ports of the other.
+    // Client ports do not trust the peer CA, and peer ports do not trust the client CA.
     Credential ofOtherPorts = credential(port.isBetweenNodes() ? "n1" : "n1-peer");
     Credential foreign = FOREIGN.issue(CertificateRequest.node("root", "127.0.0.1"));
     for (Credential each : List.of(foreign, ofOtherPorts)) {
@@ -342,7 +342,7 @@ class SecureClusterIT {
     }
   }
 
-  /** Searches for each password, and for a line of each key that is not the same in all keys. */
+  /** Asserts that the text contains no password and no distinctive line of a private key. */
   private static void assertNoSecret(String place, String text) throws IOException {
     for (Path file : secretFiles()) {
       List<String> lines = Files.readAllLines(file);

@@ -87,7 +87,7 @@ class TruthfulAnswersTest {
         socket.getOutputStream().write(reply.getBytes(ISO_8859_1));
       }
     } catch (IOException _) {
-      // The client has gone, or the test is over.
+      // The client has disconnected, or the test has finished.
     }
   }
 

@@ -131,7 +131,7 @@ class CredentialLookupTest {
 
   @ParameterizedTest
   @EnumSource(Service.class)
-  void theLocalCredentialsGoToNoOtherServer(Service service) throws IOException {
+  void localCredentialsAreNotSentToOtherServers(Service service) throws IOException {
     secureCluster();
     assertThat(forUrl(service, "elsewhere:1")).isEqualTo(Credentials.NONE);
     // The cluster is not running, so another program may be using its port.

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DemoTest {
 
   @Test
-  void theReadModelHasClosedItsDatabaseWhenItIsClosed(@TempDir Path directory) {
+  void closingTheReadModelClosesItsDatabase(@TempDir Path directory) {
     var log = new MemoryEventLog();
     new DemoOrders(log).write(0);
     try (var _ = new DemoReadModel(log, directory)) {
@@ -34,7 +34,7 @@ class DemoTest {
   }
 
   @Test
-  void aFailedStartIsRepeatedAndLeavesNoDirectory() {
+  void aFailedStartIsRetriedAndLeavesNoDirectory() {
     List<Path> directories = new ArrayList<>();
     var nowhere = new PrintStream(OutputStream.nullOutputStream(), false, UTF_8);
     var demo =

@@ -46,7 +46,7 @@ class TxnTextTest {
     assertThat(text(compare, "value")).isEqualTo("say \"x\"");
   }
 
-  /** Each text after a pipe is what etcdctl 3.5 stores for the one before it. */
+  /** Each row has an input and the value that etcdctl 3.5 stores for that input. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class FlagPhrasesTest {
 
   @Test
-  void onlyTheCliNamesFlags() {
+  void hintsMentionFlagsOnlyInTheCli() {
     for (Phrase phrase : Phrase.values()) {
       assertThat(phrase.toString()).doesNotContain("--");
       assertThat(FlagPhrases.of(phrase)).contains("--");

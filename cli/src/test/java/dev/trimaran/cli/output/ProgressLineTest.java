@@ -35,7 +35,7 @@ class ProgressLineTest {
   }
 
   @Test
-  void scriptsSeeOnlyNotes() {
+  void omitsProgressWithoutATerminalOrWithJsonOutput() {
     assertThat(shown(false, OutputFormat.table)).isEqualTo("warning\n");
     assertThat(shown(true, OutputFormat.json)).isEqualTo("warning\n");
   }

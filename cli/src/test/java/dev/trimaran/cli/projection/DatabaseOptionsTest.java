@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class DatabaseOptionsTest {
 
-  /** One value more than there are columns. */
+  /** A projection that inserts more values than its table has columns. */
   private static final String WRONG =
       """
       -- projection seen

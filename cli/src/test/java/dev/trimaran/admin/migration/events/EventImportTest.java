@@ -320,7 +320,7 @@ class EventImportTest {
   }
 
   @Test
-  void deletedProgressIsReported() {
+  void failsIfTheProgressStreamWasDeleted() {
     source.add("a-1", 0, "Placed", "{}");
     run("").success();
     target.attempt("stream delete " + ProgressMarker.STREAM).success();
@@ -348,7 +348,7 @@ class EventImportTest {
   }
 
   @Test
-  void existingDataIsProtected() throws IOException {
+  void rejectsAnImportThatConflictsWithDataInTheTarget() throws IOException {
     source.add("a-1", 0, "Placed", "{}");
     target.attempt("stream append own-1 Made {}").success();
     assertThat(run("").failure()).contains("already has data");

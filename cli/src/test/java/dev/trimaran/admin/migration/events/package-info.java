@@ -1,4 +1,4 @@
-/** Tests of an importer that need a server and the command. */
+/** Importer tests that need a server and the CLI. */
 @NullMarked
 package dev.trimaran.admin.migration.events;
 

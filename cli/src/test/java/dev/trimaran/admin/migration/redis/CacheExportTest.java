@@ -105,7 +105,7 @@ class CacheExportTest {
           () -> {
             throw new JedisConnectionException("closes the connection");
           });
-      // No warning about writes stands between the reason and the key.
+      // The error names the key directly after the reason, without a warning about writes.
       backup(redis.address, "").assertFails(1, "no reply from the cache", ") (at or after the key");
     }
   }

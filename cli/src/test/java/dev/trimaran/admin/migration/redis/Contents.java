@@ -12,7 +12,7 @@ final class Contents {
 
   private Contents() {}
 
-  /** Returns a description of each key and function library. The client ends in database 0. */
+  /** Describes each key and function library. Leaves the client with database 0 selected. */
   static Map<String, String> of(Client client) {
     Map<String, String> contents = new TreeMap<>();
     boolean hasFieldTtls = client.has("hpexpiretime");

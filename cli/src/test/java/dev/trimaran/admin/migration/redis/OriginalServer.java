@@ -15,7 +15,7 @@ import java.util.List;
 /** A Redis or Valkey process on a free loopback port. */
 final class OriginalServer implements AutoCloseable {
 
-  /** A release, the start of its programs' paths, and its version. */
+  /** A release, with the path prefix of its programs and its version. */
   enum Release {
     REDIS_7_0("redis-", "v=7.0."),
     REDIS_8_8("../target/programs/redis-8/bin/redis-", "v=8."),
