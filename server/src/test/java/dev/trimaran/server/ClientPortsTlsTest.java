@@ -225,7 +225,7 @@ class ClientPortsTlsTest {
   }
 
   @Test
-  void optionalModeServesBothKindsAndCountsClearText() throws IOException {
+  void optionalModeServesTlsAndClearTextAndCountsClearText() throws IOException {
     ServerConfig config = config("--tls-mode=optional");
     Tls trusted = as(alice);
     try (var unused = StartupProbes.open(config, ServerTls.load(config));
@@ -301,7 +301,7 @@ class ClientPortsTlsTest {
       String cache = at(Port.DASHBOARD.ordinal()) + "/api/cache";
       assertThat(post(http, cache, "{\"key\":\"k\",\"value\":\"v\"}").body()).contains("OK");
 
-      // Two seeds make the client use gossip, and a long read is sent in packs of many messages.
+      // Two seeds make the client use gossip. The server sends a long read in batches.
       var client = KurrentDBClient.create(KurrentDBConnectionString.parseOrThrow(events));
       var batch = Stream.generate(() -> EventData.builderAsBinary("E", new byte[500]).build());
       client.appendToStream("s", AppendToStreamOptions.get(), batch.limit(500).iterator()).join();

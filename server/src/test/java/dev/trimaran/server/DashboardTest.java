@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The dashboard's port serves some requests and refuses others. A browser tests the page. */
+/** Checks which requests the dashboard's port accepts. Separate browser tests cover the page. */
 class DashboardTest {
 
   @TempDir private Path directory = Path.of("");

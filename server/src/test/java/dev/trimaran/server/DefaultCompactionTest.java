@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which stores compact their history when it nears the quota. */
+/** Checks which stores compact their history automatically when it nears the quota. */
 @Tag("slow")
 class DefaultCompactionTest {
 
@@ -84,7 +84,7 @@ class DefaultCompactionTest {
   }
 
   @Test
-  void aNewMemberDoesNotBringTheDefaultIntoAnOlderStore() throws IOException {
+  void aNewMemberDoesNotEnableDefaultCompactionInAnOlderStore() throws IOException {
     try (var cluster = new InProcessCluster(directory, 1, QUOTA)) {
       cluster.start(1);
       NodeId founder = cluster.host(1).topology().self();
@@ -120,7 +120,7 @@ class DefaultCompactionTest {
     assertThat(kv(cluster.node(node)).reader().compactedRevision()).isLessThanOrEqualTo(0);
   }
 
-  /** Overwrites one key until the history takes a share of the quota, or is compacted. */
+  /** Overwrites one key until the history fills a fraction of the quota, or is compacted. */
   private static void fill(InProcessCluster cluster, int node, double share) {
     KvReader reader = kv(cluster.node(node)).reader();
     long before = reader.compactedRevision();

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The calls of the Java client against a real server. */
+/** Tests the calls of the Java client against a real server. */
 @Tag("slow")
 class KvClientCallsTest {
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Servers in one process that join, lose their files, move and leave, over real sockets. */
+/** In-process servers join, lose their files, change addresses and leave, over real sockets. */
 @Tag("slow")
 class ServerJoinTest {
 
@@ -67,7 +67,7 @@ class ServerJoinTest {
   }
 
   @Test
-  void aLaterMemberSurvivesTheLossOfItsFilesAndLearnsOfItsRemoval() throws IOException {
+  void anAddedMemberRejoinsAfterDataLossAndDetectsItsRemoval() throws IOException {
     found();
     grow(2);
     NodeId third = grow(3);
@@ -94,7 +94,7 @@ class ServerJoinTest {
   }
 
   @Test
-  void laterMembersMoveAndGainARoleAfterTheFounderHasLeft() throws IOException {
+  void addedMembersChangeAddressesAndRolesAfterTheInitialMemberLeaves() throws IOException {
     NodeId founder = found();
     NodeId second = grow(2);
     grow(3);

@@ -101,7 +101,7 @@ class ServerRecoveryTest {
         .doesNotContain("Event store", "Cache", "Warning");
     assertThat(files(1)).isEqualTo(before);
 
-    // The data directory supplies the node's name and the members, so no flag has to.
+    // The node's name and the member list come from the data directory, so they need no flags.
     List<String> flags = List.of("--data-dir=" + root.resolve("n1"));
     ServerConfig onlyDirectory =
         ConfigReader.read(ResolvedSettings.of(Dialect.TRIMARAN, flags, Map.of()));

@@ -79,14 +79,14 @@ class StartupErrorsTest {
   }
 
   @Test
-  void omitsWrappersButKeepsAnExplanation() {
+  void unwrapsExceptionsToTheFirstExplanatoryMessage() {
     var explained = new IOException("the log is missing", new IOException("wal"));
     assertThat(StartupErrors.explain(config(), new IOException(new CompletionException(explained))))
         .isEqualTo("the log is missing");
   }
 
   @Test
-  void electionsNameTheirNodeAndGroup() throws IOException {
+  void electionLogMessagesIncludeTheNodeAndGroup() throws IOException {
     List<String> lines = new CopyOnWriteArrayList<>();
     var appender =
         new AppenderBase<ILoggingEvent>() {

@@ -85,7 +85,7 @@ public final class RawClient implements AutoCloseable {
     return new Frame(in.readByte(), in.readInt(), in.readNBytes(length));
   }
 
-  /** Reads up to the next end of a call. */
+  /** Reads frames until a call completes, and returns its status. */
   public Status.Code readStatus() throws IOException {
     Frame frame = readFrame();
     return frame.type == Frames.END ? Status.fromCodeValue(frame.body[0]).getCode() : readStatus();

@@ -71,7 +71,7 @@ public final class RawHttp2 implements AutoCloseable {
     return message;
   }
 
-  /** Waits until the server has read all frames so far. gRPC would limit pings. */
+  /** Waits until the server has read all frames. Sends SETTINGS, because gRPC rate-limits pings. */
   public void sync() throws IOException {
     socket.send(frame(Http2FrameTypes.SETTINGS, 0, 0, new byte[0]));
     boolean isAcknowledged = false;
@@ -129,7 +129,7 @@ public final class RawHttp2 implements AutoCloseable {
     return offset;
   }
 
-  /** Sends the rest of a request, and its end. */
+  /** Sends the rest of a request, and half-closes the stream. */
   public void finish(int id, byte[] data, int from) throws IOException {
     int offset = offer(id, data, from, data.length);
     while (offset < data.length && !ends.containsKey(id)) {
@@ -139,7 +139,7 @@ public final class RawHttp2 implements AutoCloseable {
     socket.send(frame(Http2FrameTypes.DATA, Http2Flags.END_STREAM, id, new byte[0]));
   }
 
-  /** Sends a small request and its end in one frame, as gRPC's clients do. */
+  /** Sends a small request in one frame with END_STREAM, as gRPC's clients do. */
   public void finishAtOnce(int id, byte[] data) throws IOException {
     credit.merge(0, -data.length, Integer::sum);
     socket.send(frame(Http2FrameTypes.DATA, Http2Flags.END_STREAM, id, data));

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The decisions of the checks. No test connects to these addresses. */
+/** Tests the checks that compare a node with its peers. No test connects to these addresses. */
 class AgreementRulesTest {
   private static final Verdict SERVE = new Verdict.Serve();
   private static final Setting KEY = Setting.EVENTS_MASTER_KEY_FILE;
@@ -82,7 +82,7 @@ class AgreementRulesTest {
   }
 
   @Test
-  void aRotationMustNotSkipAStep() {
+  void aMasterKeyRotationMustNotSkipAStep() {
     List<String> steps = List.of("a", "a,b", "b,a", "b");
     for (int own = 0; own < steps.size(); own++) {
       for (int other = 0; other < steps.size(); other++) {
@@ -103,7 +103,7 @@ class AgreementRulesTest {
   }
 
   @Test
-  void earlierReleasesAllowWritesButConfirmNothing() {
+  void peersOnEarlierReleasesAllowWritesButDoNotConfirmTheMasterKey() {
     assertThat(keys("a", "", "").obstacle(0)).isEmpty();
     assertThat(keys("a").obstacle(1)).isEmpty();
     assertThat(keys("a", "", "").hasMajority()).isFalse();
@@ -117,7 +117,7 @@ class AgreementRulesTest {
   }
 
   @Test
-  void exactlyOneOfTwoRebuiltNodesYields() {
+  void exactlyOneOfTwoSeparatelyRestoredOrRecoveredNodesStops() {
     long starting = Profile.NOT_SERVING;
     for (NodeIdentity first : List.of(restored(1), recovered(1))) {
       for (NodeIdentity second : List.of(restored(2), recovered(2))) {
@@ -140,7 +140,7 @@ class AgreementRulesTest {
   }
 
   @Test
-  void anEmptyFounderYieldsToARestoredFounder() {
+  void anEmptyInitialMemberStopsIfAPeerWasRestoredFromABackup() {
     var answer = new Answer(new HostPort("a", 1), restored(1));
     assertThat(new SplitCheck(founder(2), true, 1, List.of()).verdict(List.of(answer)))
         .isInstanceOf(Verdict.Stop.class);

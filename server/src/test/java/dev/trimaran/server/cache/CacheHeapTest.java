@@ -12,7 +12,7 @@ class CacheHeapTest {
       ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
 
   @Test
-  void keepsASmallReserveUnlessOneWasChosen() {
+  void lowersMaxHeapFreeRatioUnlessItWasSetExplicitly() {
     String max = vm.getVMOption("MaxHeapFreeRatio").getValue();
     String min = vm.getVMOption("MinHeapFreeRatio").getValue();
     try {

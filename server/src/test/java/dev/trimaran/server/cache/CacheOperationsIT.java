@@ -62,7 +62,7 @@ class CacheOperationsIT {
   @SuppressWarnings("NullAway.Init")
   private ClusterUnderTest cluster;
 
-  /** After a failure, it keeps the nodes' logs and data. */
+  /** Holds the nodes' logs and data, and is kept if the test fails. */
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path directory = Path.of("");
 
@@ -118,7 +118,7 @@ class CacheOperationsIT {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 256})
-  void noKeyReturnsAfterFlushAllDuringAMove(int vnodes) throws Exception {
+  void noKeyReappearsAfterFlushAllDuringAMigration(int vnodes) throws Exception {
     int keys = 30_000;
     prepare(vnodes);
     startVoters("--cache-move-rate=1mb");
@@ -283,7 +283,7 @@ class CacheOperationsIT {
         "n" + node + " is ready", () -> cluster.connector().httpStatus(probe, "/readyz") == 200);
   }
 
-  /** Waits until all nodes are ready, and every shard is fully replicated where it belongs. */
+  /** Waits until all nodes are ready, and every shard is fully replicated on its assigned nodes. */
   private void awaitSettled() throws Exception {
     cluster.awaitProbe(METRICS, "/readyz");
     cluster.await(

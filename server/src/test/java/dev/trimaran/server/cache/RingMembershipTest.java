@@ -39,7 +39,7 @@ final class RingMembershipTest {
   }
 
   @Test
-  void theNewMemberWaitsUntilTheOldOneIsRemovedAndTheListHasItsName() {
+  void aReplacementJoinsOnlyOnceItIsNamedAndTheOldMemberIsRemoved() {
     assertThat(RingMembership.mayJoin(list(State.LEAVING, "b"), BOTH, NEW, "b")).isFalse();
     assertThat(RingMembership.mayJoin(list(State.REMOVED, ""), ONLY_A, NEW, "b")).isFalse();
     assertThat(RingMembership.mayJoin(list(State.REMOVED, "b"), ONLY_A, NEW, "b")).isTrue();

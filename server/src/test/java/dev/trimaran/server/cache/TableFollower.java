@@ -12,7 +12,7 @@ public final class TableFollower {
 
   private TableFollower() {}
 
-  /** Starts the Raft group of the cache's ownership table alone; the host closes it. */
+  /** Starts only the Raft group of the cache's ownership table. The host closes the group. */
   public static void followTable(RaftHost host, Consumer<OwnershipTable> tables)
       throws IOException {
     new RaftTable(host, RingRules.DEFAULT)

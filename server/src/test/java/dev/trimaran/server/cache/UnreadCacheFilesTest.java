@@ -34,12 +34,12 @@ final class UnreadCacheFilesTest {
         "cache/6379.aof",
         "cache/redis.acl"
       })
-  void namesAFileWithAnotherNameOrDirectory(String name) throws IOException {
+  void warnsAboutAMisnamedOrMisplacedFile(String name) throws IOException {
     assertThat(warnings(name)).singleElement().asString().contains(name + " is not read");
   }
 
   @Test
-  void namesLogDirectoriesUntilTheCacheHasItsOwnFiles() throws IOException {
+  void warnsAboutLogDirectoriesUntilTheCacheHasItsOwnFiles() throws IOException {
     assertThat(
             warnings(
                 "cache/dump.rdb", "cache/appendonlydir/a.aof", "cache/users.acl", "kv/1.snapshot"))
@@ -49,7 +49,7 @@ final class UnreadCacheFilesTest {
   }
 
   @Test
-  void rejectsADirectoryInPlaceOfTheUsers() {
+  void rejectsADirectoryInPlaceOfTheAclFile() {
     assertThatThrownBy(() -> warnings("cache/users.acl/x")).hasMessageContaining("is a directory");
   }
 }

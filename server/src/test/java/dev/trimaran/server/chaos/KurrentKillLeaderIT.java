@@ -42,8 +42,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * KurrentDB's own Java client on three real nodes, which it finds by gossip: the leader is killed
- * while events are appended, followed, and consumed by a group.
+ * KurrentDB's Java client discovers three real nodes by gossip. The leader is killed while the
+ * client appends events and receives them through a catch-up and a persistent subscription.
  */
 @Tag("slow")
 class KurrentKillLeaderIT {

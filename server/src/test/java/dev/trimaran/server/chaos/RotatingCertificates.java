@@ -73,7 +73,7 @@ final class RotatingCertificates {
     return Connector.withTls(bundle, files.certificate(), files.key());
   }
 
-  /** Returns the TLS of a node with a new certificate. */
+  /** Returns the TLS configuration of a node with a new certificate. */
   Tls peer(Authorities issuer, List<Authorities> trusted) throws IOException {
     Path own = Files.createTempDirectory(directory, "peer");
     Credential.Paths files =

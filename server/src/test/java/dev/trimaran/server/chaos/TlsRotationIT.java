@@ -66,7 +66,7 @@ class TlsRotationIT {
   private static final Set<String> ALL_PORTS =
       Set.of("kv", "events", "cache", "cache cluster", "peer", "bus");
 
-  /** After a failure, it keeps the nodes' logs and data. */
+  /** Holds the nodes' logs and data, and is kept if the test fails. */
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path directory = Path.of("");
 

@@ -13,8 +13,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * One HTTP request on a socket of its own. Unlike an HTTP client it sends any URL as given, and
- * fails on a response that is cut short. One character stands for one byte.
+ * One HTTP request on its own socket. Unlike an HTTP client, this class sends any URL unchanged,
+ * and fails on a truncated response. Each character stands for one byte.
  */
 public final class HttpExchange implements AutoCloseable {
 

@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /** The server programs that tests start: this build, earlier releases and etcd. */
 public final class TestProgram {
 
-  /** A test that starts an earlier release than this one needs the tag {@code older-releases}. */
+  /** A test that starts a release older than this version needs the tag {@code older-releases}. */
   public static final String LAST_RELEASE = "0.5.0";
 
   private static final String DEFAULT_HEAP = "1g";

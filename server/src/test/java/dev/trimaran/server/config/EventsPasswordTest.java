@@ -15,7 +15,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The password that the event store's administrator gets, from a file or the environment. */
+/** Reads the event store's admin password from a file or the environment. */
 final class EventsPasswordTest {
 
   @TempDir Path directory;

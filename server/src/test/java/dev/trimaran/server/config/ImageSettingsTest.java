@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ImageSettingsTest {
 
   /**
-   * @param variables {@code NAME=value}, with semicolons
+   * @param variables {@code NAME=value} pairs, separated by semicolons
    */
   private static ImageSettings image(String command, String variables) {
     Map<String, String> environment = new HashMap<>();
@@ -154,7 +154,7 @@ class ImageSettingsTest {
     TlsConfig peers = config("", secure).security().peers().orElseThrow();
     assertThat(peers.authorities()).contains(root);
     assertThat(peers.names()).containsExactly("CN:eventstoredb-node");
-    // This is how release 0.2.0 ran such a cluster, and its peers cannot speak TLS.
+    // Release 0.2.0 ran such a cluster with this setting, and does not support TLS between peers.
     assertThat(config("", secure + ";TRIMARAN_INSECURE_BIND=true").security().peers()).isEmpty();
   }
 

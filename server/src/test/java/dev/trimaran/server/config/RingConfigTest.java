@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The settings of a cache in a cluster. Nothing here opens a socket or looks a name up. */
+/** Tests the settings of a cache cluster. No test opens a socket or resolves a host name. */
 class RingConfigTest {
 
   private static final String NODE = "--name n1 --roles cache --cache-vnodes 1 ";

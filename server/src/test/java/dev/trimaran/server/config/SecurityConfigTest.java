@@ -174,7 +174,7 @@ class SecurityConfigTest {
   }
 
   @Test
-  void theSchemeChangesNeitherAMemberNorTheInputOfItsId() {
+  void switchingPeerUrlsToHttpsDoesNotChangeMemberIdentities() {
     ServerConfig clear = read("--name=a --initial-cluster=a=http://h:1,b=h:2");
     ServerConfig secure =
         read("--name=a --initial-cluster=a=https://h:1,b=https://h:2 --advertise-peer=h:1 PEER");
@@ -205,7 +205,7 @@ class SecurityConfigTest {
   }
 
   @Test
-  void etcdsAllowedNamesKeepTheirKind() {
+  void distinguishesEtcdsAllowedCommonNamesFromAllowedHostnames() {
     String peer = "PEER --listen-peer-urls=https://h:1 ";
     assertThat(etcd(peer + "--peer-cert-allowed-cn=a,b").security().peers().orElseThrow().names())
         .containsExactly("CN:a", "CN:b");

@@ -27,7 +27,7 @@ class CollectorTest {
 
   private final ByteArrayOutputStream feed = new ByteArrayOutputStream();
 
-  /** The number of requests that the peer will leave unanswered, or minus its responses since. */
+  /** The number of requests that the peer will still ignore. Below zero, it counts responses. */
   private final AtomicInteger unanswered = new AtomicInteger(3);
 
   @Test

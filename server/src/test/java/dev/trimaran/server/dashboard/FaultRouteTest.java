@@ -40,7 +40,7 @@ class FaultRouteTest {
 
   @Test
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
-  void aShorterDelayAdvancesTheStart(@TempDir Path directory) {
+  void reschedulingWithAShorterDelayStartsTheWorkerEarlier(@TempDir Path directory) {
     Path started = directory.resolve("started");
     try (var worker = new FaultWorker(List.of("touch", started.toString()))) {
       worker.prepare(3_600_000);

@@ -62,7 +62,7 @@ final class Comparison implements AutoCloseable {
     step(new TestStep.Unary(Rpc.RANGE, everything), 0);
   }
 
-  /** One operation at one node. */
+  /** Sends one operation to the given node of each server. */
   void step(TestStep operation, int node) {
     tail.add(operation.toString());
     while (tail.size() > TAIL) {

@@ -24,7 +24,7 @@ final class Dice {
           bytes(0xff),
           bytes('f', 0xff));
 
-  /** Enough for ranges above {@link Ties#STABLE}. */
+  /** Enough keys for a range to return more than {@link Ties#STABLE} results. */
   private static final List<ByteString> MORE_KEYS =
       IntStream.range(0, 24).mapToObj(i -> key("e/" + i)).toList();
 
@@ -72,7 +72,7 @@ final class Dice {
     return choices.isEmpty() ? otherwise : of(List.copyOf(choices));
   }
 
-  /** A key; rarely the empty one. */
+  /** Returns a random key, which is occasionally empty. */
   ByteString key() {
     return percent(2) ? ByteString.EMPTY : of(percent(60) ? KEYS : MORE_KEYS);
   }
@@ -81,7 +81,7 @@ final class Dice {
     return of(VALUES);
   }
 
-  /** The end of a range that starts at {@code key}: none, prefix, all after, or any. */
+  /** Returns a range end for {@code key}: empty, the end of its prefix, unbounded, or random. */
   ByteString rangeEnd(ByteString key) {
     int choice = below(100);
     if (choice < 50) {
@@ -105,7 +105,10 @@ final class Dice {
     return OPEN;
   }
 
-  /** A revision: most often 0, else around the compacted one, the past, now, or the future. */
+  /**
+   * Usually returns 0, and otherwise a past, current or future revision, or a revision near the
+   * last compaction.
+   */
   long revision(KnownState known) {
     int choice = below(100);
     if (choice < 60) {

@@ -2,7 +2,7 @@ package dev.trimaran.server.differential;
 
 import java.util.List;
 
-/** The two servers do not agree. */
+/** Reports that the responses of the two servers differ. */
 final class Difference extends AssertionError {
 
   private static final long serialVersionUID = 1L;

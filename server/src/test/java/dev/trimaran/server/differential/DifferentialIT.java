@@ -16,9 +16,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Our server answers as etcd does. The system property {@code differential.operations} sets the
- * number of operations for each seed, and {@code differential.self} compares etcd with etcd
- * throughout. The message of a difference names the seed.
+ * Checks that Trimaran responds as etcd does. The system property {@code differential.operations}
+ * sets the number of operations for each seed, and {@code differential.self} compares etcd with
+ * etcd in every test. A failure message includes the seed.
  */
 @Tag("soak")
 class DifferentialIT {

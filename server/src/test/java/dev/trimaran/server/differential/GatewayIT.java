@@ -32,8 +32,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Our JSON gateway and metrics against etcd's. The tests share two servers, which have received the
- * same requests at any time; the last test stops ours.
+ * Compares Trimaran's JSON gateway and metrics with etcd's. The tests share two servers, and always
+ * send the same requests to both. The last test stops the Trimaran server.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("slow")
@@ -79,7 +79,7 @@ class GatewayIT {
     }
   }
 
-  /** Talks to one server, and returns what is to be compared. */
+  /** Sends requests to one server, and returns the result to compare. */
   private interface Conversation {
     Object with(String endpoint) throws IOException;
   }
@@ -94,7 +94,7 @@ class GatewayIT {
     softly.assertThat(conversation.with(endpoint(ours))).as(what).isEqualTo(expected);
   }
 
-  /** One message without the ids of its server, and without the wording of a parser's error. */
+  /** Removes the server's IDs and the text of any parse error from a message. */
   private static JsonNode normal(String json) {
     JsonNode message =
         JsonMapper.shared()
@@ -252,8 +252,8 @@ class GatewayIT {
   }
 
   /**
-   * Compares the form of the errors. Their code is a race in etcd, between UNAVAILABLE and
-   * CANCELLED; {@code GatewayLifecycleTest} checks that ours is UNAVAILABLE.
+   * Compares the format of the errors. Because of a race, etcd returns either UNAVAILABLE or
+   * CANCELLED. {@code GatewayLifecycleTest} checks that Trimaran returns UNAVAILABLE.
    */
   @Test
   @Order(6)

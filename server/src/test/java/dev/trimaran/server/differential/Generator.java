@@ -39,7 +39,7 @@ final class Generator {
     return planned.removeFirst();
   }
 
-  /** The node that is asked next, modulo the number of nodes. */
+  /** Returns a number that, modulo the number of nodes, selects the node for the next request. */
   int node() {
     return dice.below(1 << 10);
   }
@@ -93,7 +93,7 @@ final class Generator {
         switch (dice.below(12)) {
           case 0 -> dice.of(List.of(LARGEST_TTL, LARGEST_TTL + 1, Long.MAX_VALUE));
           case 1 -> dice.between(-1, 2);
-          // Far apart, so that their order by remaining time is certain.
+          // The TTLs are far apart, so that the order by remaining time is deterministic.
           default -> 1_000 * dice.between(1, 500);
         };
     unary(Rpc.LEASE_GRANT, LeaseGrantRequest.newBuilder().setID(id).setTTL(ttl).build());
@@ -135,7 +135,7 @@ final class Generator {
     }
     int replies = 1;
     if (dice.percent(45)) {
-      // No negative start: we reject it, as etcd does since 3.4.38.
+      // Avoid negative start revisions, which Trimaran rejects, as etcd does since 3.4.38.
       long start = Math.max(0, dice.revision(known));
       // For the compacted revision itself, etcd 3.4 delivers puts but omits deletions.
       create.setStartRevision(start == known.compacted ? start + 1 : start);

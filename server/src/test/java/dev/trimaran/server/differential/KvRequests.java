@@ -112,7 +112,7 @@ final class KvRequests {
         .build();
   }
 
-  /** A transaction, nested up to twice. */
+  /** Returns a transaction with up to two levels of nesting. */
   TxnRequest txn() {
     keeping = dice.percent(50);
     return txn(2);

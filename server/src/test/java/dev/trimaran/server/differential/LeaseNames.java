@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Symbols for the lease ids that a server chose itself. The first such grant is symbol {@link
- * #FIRST}, and so on; all other ids stand for themselves.
+ * Maps server-assigned lease IDs to symbols, which count up from {@link #FIRST} in the order of the
+ * grants. All other IDs are unchanged.
  */
 final class LeaseNames {
 

@@ -47,7 +47,7 @@ class LostQuorumIT {
   private static final Reply NO_LEADER =
       new Reply.Failed(Code.UNAVAILABLE, "etcdserver: no leader");
 
-  /** Five seconds, and two default election timeouts. */
+  /** The request timeout: five seconds plus twice the default election timeout. */
   private static final Duration REQUEST_TIME = Duration.ofSeconds(7);
 
   /** A reply and its latency. */

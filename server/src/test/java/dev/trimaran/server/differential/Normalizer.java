@@ -18,7 +18,7 @@ final class Normalizer {
 
   private Normalizer() {}
 
-  /** Replaces every lease id of a message. */
+  /** Replaces every lease ID in a message. */
   static Message leases(Message message, LongUnaryOperator rename) {
     Message.Builder changed = message.toBuilder();
     for (Map.Entry<FieldDescriptor, Object> entry : message.getAllFields().entrySet()) {

@@ -71,7 +71,7 @@ class RefusedTransactionIT {
     }
   }
 
-  /** Revision and hash of a node. */
+  /** Returns a node's revision and the hash of its store. */
   private static List<Long> state(String endpoint) {
     var channel = NettyChannelBuilder.forTarget(endpoint).usePlaintext().build();
     try {

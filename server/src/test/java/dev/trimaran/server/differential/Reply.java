@@ -7,7 +7,7 @@ import io.grpc.Status;
 /** A server's response, normalized for comparison. */
 sealed interface Reply {
 
-  /** A message. */
+  /** A successful response. */
   record Ok(Message message) implements Reply {
     @Override
     public String toString() {

@@ -147,7 +147,7 @@ final class Target implements AutoCloseable {
     return (Event) leases.fromServer(event);
   }
 
-  /** One keep-alive on a stream of its own. */
+  /** Sends one keep-alive request on a new stream. */
   CompletableFuture<Reply> keepAlive(long lease, int node) {
     var request = LeaseKeepAliveRequest.newBuilder().setID(lease).build();
     var done = new CompletableFuture<Reply>();
@@ -178,7 +178,7 @@ final class Target implements AutoCloseable {
     return done.whenComplete((reply, failure) -> stream.onCompleted());
   }
 
-  /** Sends on the watch stream, which is the first node's. */
+  /** Sends a request on the watch stream, which is connected to the first node. */
   void watch(WatchRequest request) {
     if (channels.size() > 1) {
       caughtUp(channels.getFirst()).join();

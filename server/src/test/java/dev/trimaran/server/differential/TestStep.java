@@ -15,13 +15,13 @@ sealed interface TestStep {
     }
   }
 
-  /** One message on a stream of its own. */
+  /** One lease keep-alive request on a new stream. */
   record KeepAlive(long lease) implements TestStep {}
 
   /**
    * A message on the current watch stream.
    *
-   * @param replies control replies that are due
+   * @param replies the number of expected control replies
    */
   record Watch(WatchRequest request, int replies) implements TestStep {
     @Override

@@ -21,7 +21,7 @@ final class WatchLog implements StreamObserver<WatchResponse> {
    * A state of the log.
    *
    * @param controls created, canceled and progress replies
-   * @param events by watch id
+   * @param events the events by watch ID
    */
   record Told(List<String> controls, Map<Long, List<String>> events) {}
 

@@ -13,11 +13,12 @@
  *   <li>which of two lease IDs is the greater, when the server chose one of them;
  *   <li>the remaining time of a lease, by one second;
  *   <li>the order of the keys of a lease (a map in etcd), and, with more than one node, of leases;
- *   <li>in sorted ranges of more than twelve keys, the order of those that are equal by what was
- *       sorted, and which of them a limit cuts off;
- *   <li>how events are grouped into watch responses, and the header's revision of those;
- *   <li>the text of gRPC's own rejection of a message above its limit: the code alone;
- *   <li>the text with which Go's JSON library rejects a body: the HTTP status and the code alone.
+ *   <li>in sorted ranges of more than twelve keys, the order of keys with equal sort values, and
+ *       which of them a limit omits;
+ *   <li>how events are grouped into watch responses, and the header's revision in each response;
+ *   <li>the text of gRPC's own rejection of a message above its limit (only the code is compared);
+ *   <li>the text with which Go's JSON library rejects a body (only the HTTP status and the code are
+ *       compared).
  * </ul>
  */
 @NullMarked

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The administrator's first password in a cluster whose nodes all have it in a file. */
+/** Tests the initial admin password in a cluster whose nodes all read it from a file. */
 @Tag("slow")
 final class AdminPasswordTest {
 

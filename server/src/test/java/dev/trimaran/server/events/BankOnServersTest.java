@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Snapshots and processes on a cluster, two of whose nodes stop one after the other. */
+/** Tests aggregate snapshots and process managers on a cluster while two nodes stop in turn. */
 @Tag("slow")
 class BankOnServersTest {
 

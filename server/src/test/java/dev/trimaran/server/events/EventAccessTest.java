@@ -183,7 +183,7 @@ class EventAccessTest {
     }
   }
 
-  /** The data of the events of a stream, {@code $all} for an empty name; links are resolved. */
+  /** Returns a stream's event data, with links resolved. An empty name selects {@code $all}. */
   private List<String> read(String credentials, String stream) {
     ReadReq.Options.Builder options =
         ReadReq.Options.newBuilder()

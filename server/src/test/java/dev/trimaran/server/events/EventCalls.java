@@ -41,7 +41,7 @@ public final class EventCalls {
     return host.topology().self().equals(host.eventGroup().view().leader());
   }
 
-  /** Appends an event to the stream "s"; its id follows from the number. */
+  /** Appends an event to the stream "s". The event's ID is derived from the number. */
   public static AppendResp append(
       InProcessCluster cluster, int node, int number, String metadata, ByteString data)
       throws InterruptedException, StatusException {
@@ -68,7 +68,7 @@ public final class EventCalls {
     return requireNonNull(call.read());
   }
 
-  /** Returns a node's events, once it has all that were acknowledged before this call. */
+  /** Returns a node's events, including every event that was acknowledged before this call. */
   public static List<ReadResp.ReadEvent> all(InProcessCluster cluster, int node) {
     join(cluster.host(node).eventGroup().readIndex());
     ReadReq request =

@@ -75,7 +75,7 @@ class EventSizesTest {
         .build();
   }
 
-  /** Completes with the one answer of a call. */
+  /** Captures the single response of a call. */
   private static final class Answer<T> implements StreamObserver<T> {
     private final CompletableFuture<T> answer = new CompletableFuture<>();
 

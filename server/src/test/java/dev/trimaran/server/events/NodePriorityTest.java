@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class NodePriorityTest {
 
-  /** A leader that resigns chooses its successor by the priorities that it has heard of. */
+  /** A leader that resigns chooses its successor by the priorities that it has received. */
   @Test
   void otherNodesLearnANodesPriority(@TempDir Path directory) throws Exception {
     try (InProcessCluster trio =

@@ -106,7 +106,7 @@ class ToolkitPermissionsTest {
   }
 
   @Test
-  void aTruncatedCommandIsRecognizedWithoutAccessToTheIndex() {
+  void deduplicatesACommandAfterTruncationWithoutAccessToTheIndex() {
     restrictToAdmins("snapshot-ids-counter");
     var store =
         EventStore.over(ops, EVENTS).keeping(Snapshots.of(Count.class, SnapshotPolicy.EXPLICIT));

@@ -129,7 +129,7 @@ class HealingIT {
       cluster.await("the quorum is lost", () -> count(damaged, "will not be deleted") > 0);
       assertThat(count(node, "trimaran server --recover")).isPositive();
     }
-    // Each answer must be right or an error. An assertion that fails is not caught.
+    // Each read must return correct data or an error. Assertion failures are not caught.
     List<Runnable> reads = new ArrayList<>();
     for (int node : cluster.layout().founders()) {
       reads.add(() -> assertThatThrownBy(() -> get(node, "key0")).isInstanceOf(IOException.class));

@@ -32,7 +32,7 @@ public final class EmptyCalls {
     return response.reply().isDone();
   }
 
-  /** Captures a response that is sent whole. */
+  /** Captures a response that is not streamed. */
   public record Response(CompletableFuture<HttpReply> reply)
       implements HttpPostHandler.ResponseStream {
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How calls in JSON are rejected and how they end. The last test stops the shared server. */
+/** Tests how JSON calls are rejected and terminated. The last test stops the shared server. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class GatewayLifecycleTest {
 
@@ -59,7 +59,7 @@ class GatewayLifecycleTest {
 
   @Test
   @Order(1)
-  void anEmptyStoreHasASize() throws IOException {
+  void anEmptyStoreReportsANonZeroDbSize() throws IOException {
     assertThat(answer("maintenance/status", ""))
         .contains("'dbSize':'4096'", "'dbSizeInUse':'4096'");
   }

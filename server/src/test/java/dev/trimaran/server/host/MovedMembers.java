@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs the members of a stored cluster on other ports. A member's id is derived from its peer
- * address, so this cannot be configured, and a test must not use the default ports.
+ * Runs the members of a stored cluster on other ports, because a test must not use the default
+ * ports. Flags cannot do this, because a member's ID is derived from its peer address.
  */
 public final class MovedMembers {
 
@@ -33,7 +33,7 @@ public final class MovedMembers {
                 member.withAddresses(
                     List.of(requireNonNull(addresses.get(member.name())).toString())))
             .toList();
-    // Without the other members in the flags, their original addresses are not tried either.
+    // Omit the other members from the flags, so that their original addresses are never contacted.
     var alone =
         new ServerConfig.Cluster(
             List.of(config.selfSpec()),

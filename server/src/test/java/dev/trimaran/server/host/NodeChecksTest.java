@@ -24,7 +24,9 @@ class NodeChecksTest {
 
   private static final String EXPIRED = "the cache certificate expired at";
 
-  /** The first of the roles serves the probe port. A role's own certificate may start expired. */
+  /**
+   * The first role serves the probe port. A node starts even if a role's certificate is expired.
+   */
   @ParameterizedTest
   @ValueSource(strings = {"kv,cache", "events,cache", "cache"})
   void everyRoleReportsAnExpiredCertificate(String roles, @TempDir Path directory)

@@ -118,7 +118,7 @@ class Http2RequestsTest {
     }
   }
 
-  /** One stream's answer, complete when the server has ended it. */
+  /** Collects the response of one stream until the server closes the stream. */
   private static final class Reader extends SimpleChannelInboundHandler<Http2StreamFrame> {
 
     private final CompletableFuture<Answer> answer = new CompletableFuture<>();

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** A client that sends faster than it is answered fills its own memory, not the server's. */
+/** The server applies backpressure to a client that sends requests faster than they are served. */
 class HttpBackpressureTest {
 
   private static final String SLOW = "GET /slow HTTP/1.1\r\nHost: x\r\n\r\n";

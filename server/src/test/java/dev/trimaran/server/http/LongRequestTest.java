@@ -19,7 +19,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A connection whose request lasts long, such as a watch or a wait for a lock. */
+/** Tests connections with a long-running request, such as a watch or a wait for a lock. */
 class LongRequestTest {
 
   private static final String POST = "POST /wait HTTP/1.1\r\nContent-Length: 0\r\n\r\n";
@@ -74,7 +74,7 @@ class LongRequestTest {
     }
   }
 
-  /** Without epoll, only a read reveals that the client has gone. */
+  /** Without epoll, only a read reveals that the client has disconnected. */
   @Test
   void readingContinuesUntilAnotherRequestArrives() {
     send(POST);
@@ -100,7 +100,7 @@ class LongRequestTest {
   }
 
   @Test
-  void theIdleTimeoutSparesAClientThatWaits() {
+  void theIdleTimeoutDoesNotApplyWhileAResponseIsPending() {
     send(POST);
     connection.pipeline().fireUserEventTriggered(IdleStateEvent.ALL_IDLE_STATE_EVENT);
     assertThat(connection.isOpen()).isTrue();

@@ -80,7 +80,7 @@ class SharedPortTest {
     return socket;
   }
 
-  /** Sends and reads until the server closes. */
+  /** Sends the text, and reads until the server closes the connection. */
   private String talk(String text) throws IOException {
     try (Socket socket = connect()) {
       socket.getOutputStream().write(text.getBytes(StandardCharsets.ISO_8859_1));

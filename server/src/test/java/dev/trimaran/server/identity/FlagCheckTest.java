@@ -15,7 +15,7 @@ import dev.trimaran.server.config.HostPort;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** The flags with which a used directory starts, and those that contradict it. */
+/** Checks which flags are compatible with an existing data directory. */
 class FlagCheckTest {
 
   private static final NodeIdentity LATER = grown("n4", VOTER, true).forMember(LATER_ID, "n4");
@@ -42,7 +42,7 @@ class FlagCheckTest {
   }
 
   @Test
-  void aFounderMayBeRenamedWhileItsFlagsYieldItsIds() throws IOException {
+  void anInitialMemberMayBeRenamedIfItsIdsStayTheSame() throws IOException {
     check(founded(), "--name=x", "--initial-cluster=x=a:1,n2=b:1,n3=c:1").verify(answers());
   }
 

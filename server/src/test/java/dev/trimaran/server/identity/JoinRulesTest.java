@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Each row of the table that decides what a node with an empty directory does. */
+/** Tests the rules that decide how a node with an empty data directory starts. */
 class JoinRulesTest {
 
   private static final String REJOIN = "--initial-cluster-state=rejoin";
@@ -48,7 +48,7 @@ class JoinRulesTest {
   }
 
   @Test
-  void foundersAndLaterMembersCanShareTheirSettings() {
+  void initialAndAddedMembersCanUseTheSameSettings() {
     String join = "--join=a:1,b:1,c:1";
     var founder = new JoinRules(Flags.config("--name=n1", Flags.FOUNDERS, join));
     assertThat(founder.decide(Flags.answers())).isEqualTo(new JoinRules.Run(Flags.founded()));
@@ -73,7 +73,7 @@ class JoinRulesTest {
   }
 
   @Test
-  void aFounderKeepsItsFlagsIfAnotherFounderHasWrongFlags() {
+  void anInitialMemberUsesItsOwnFlagsIfAPeerIsMisconfigured() {
     NodeIdentity mistaken = founded("--initial-cluster-token=other");
     assertThat(decide(answers(mistaken), "--name=n1", FOUNDERS)).isEqualTo(new Run(founded()));
     assertThat(decide(answers(mistaken, founded()), "--name=n1", FOUNDERS))
@@ -81,7 +81,7 @@ class JoinRulesTest {
   }
 
   @Test
-  void aWipedFounderWhoseAddressWasUpdatedDoesNotFoundASecondCluster() {
+  void aWipedInitialMemberWithANewAddressDoesNotBootstrapACluster() {
     MemberList list = founded().list();
     List<ClusterMember> members = new ArrayList<>(list.members());
     members.set(
@@ -94,7 +94,7 @@ class JoinRulesTest {
   }
 
   @Test
-  void aJoiningNodeNeverFoundsACluster() {
+  void aJoiningNodeNeverBootstrapsACluster() {
     assertSays(join(answers()), Wait.class, "b:1: Connection refused", "--join");
     assertSays(join(OLD_RELEASE), Wait.class, "a:1", "upgrade");
   }

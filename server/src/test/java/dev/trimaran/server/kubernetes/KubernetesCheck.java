@@ -122,7 +122,7 @@ final class KubernetesCheck {
         server, informer.sessions.size(), informer.pages, events);
   }
 
-  /** Returns how many writes a list contains. It must equal the state after exactly those. */
+  /** Returns the length of the prefix of the history that produces exactly the listed state. */
   private static int positionOf(Informer.Listing list, List<Change> history) {
     Map<String, Long> state = new TreeMap<>();
     int position = -1;

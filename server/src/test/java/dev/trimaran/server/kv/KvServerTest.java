@@ -157,7 +157,7 @@ class KvServerTest {
 
   @Test
   @Tag("slow")
-  void callsAreCountedUnderTheNamesThatDashboardsOfEtcdRead() throws Exception {
+  void countsCallsUnderEtcdsMetricNames() throws Exception {
     try (RunningRoles store = launch(config("--quota-bytes=1000000"))) {
       KvServer node = kv(store);
       publish(node);

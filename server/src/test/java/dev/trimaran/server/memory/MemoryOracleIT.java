@@ -31,12 +31,13 @@ import org.junit.jupiter.params.provider.MethodSource;
  * recipes of all {@link Books}, and is replaced only after a failure.
  *
  * <p>{@code -Drecipes=REGEX} selects recipes by their title, {@code book: name}. {@code
- * -Dtest.launcher=PATH} tests another build; add {@code -Daccount=false} if it has no account.
+ * -Dtest.launcher=PATH} tests another build; add {@code -Daccount=false} if it has no memory
+ * accounting.
  */
 @Tag("soak")
 class MemoryOracleIT {
 
-  /** These purposes retain recent writes up to a limit, so they do not return to their start. */
+  /** These categories retain recent writes up to a limit, so they do not return to the baseline. */
   private static final Set<String> RETAINED = Set.of("raft", "cache_replication");
 
   /** The memory of the connections that the books keep open. */

@@ -36,7 +36,7 @@ final class CacheFeatures {
   private static final Path COMMANDS =
       Path.of("src/test/resources/dev/trimaran/server/mixed/cache-commands.txt");
 
-  /** They would remove the data of other features, or are tested by a feature of their own. */
+  /** Commands that would remove the data of other features, or that a separate feature tests. */
   private static final Set<String> NOT_IN_THE_FILE =
       Set.of("flushall", "flushdb", "swapdb", "function", "restore", "pfdebug");
 
@@ -56,7 +56,7 @@ final class CacheFeatures {
     return String.valueOf(SafeEncoder.encodeObject(reply));
   }
 
-  /** Every key of a use with its expiry time and contents. */
+  /** Returns the expiry time and contents of every key that one use of a feature has created. */
   private static Map<String, List<Object>> contents(Jedis cache, String name) {
     Map<String, List<Object>> contents = new TreeMap<>();
     for (String key : cache.keys("{" + name + "-*")) {
@@ -127,7 +127,7 @@ final class CacheFeatures {
     }
   }
 
-  /** A script runs at the primary of its keys, so a newer API is there for some keys only. */
+  /** A script runs on the primary of its keys, so a newer API is available only for some keys. */
   private static Check scripts(Clients node, String name) {
     try (Jedis cache = node.cache()) {
       for (String tag : tags(name)) {
@@ -141,7 +141,10 @@ final class CacheFeatures {
     }
   }
 
-  /** Every node loads a library, so one that needs a newer API must be rejected or work on all. */
+  /**
+   * Every node loads each library, so a library that needs a newer API must either be rejected or
+   * work on all nodes.
+   */
   private static Check functions(Clients node, String name) {
     String library =
         """
@@ -190,8 +193,8 @@ final class CacheFeatures {
   }
 
   /**
-   * The commands store entries in the table that an old node must ignore. Old nodes do not pass
-   * scripts on after a restart, so the script is checked only at once.
+   * The commands store entries in the table that an old node must ignore. Old nodes do not
+   * propagate scripts after a restart, so the script is checked only immediately.
    */
   private static Check settings(Clients node, String name) {
     try (Jedis cache = node.cache()) {
@@ -212,7 +215,7 @@ final class CacheFeatures {
     };
   }
 
-  /** Messages are not stored, so the subscriber is at the old node from the start. */
+  /** Messages are not stored, so the subscriber connects to the old node before they are sent. */
   private static Check channels(Clients node, String name) throws Exception {
     try (Clients old = node.at(3);
         Jedis subscriber = old.cache();

@@ -56,12 +56,12 @@ final class Clients implements AutoCloseable {
     return cluster.layout().address(node, port);
   }
 
-  /** For the stubs of etcd's services. */
+  /** Returns the channel to etcd's services. */
   Channel store() {
     return store;
   }
 
-  /** For the stubs of the event store's services. */
+  /** Returns the channel to the event store's services. */
   Channel events() {
     return events;
   }

@@ -102,7 +102,9 @@ final class EventFeatures {
         .toList();
   }
 
-  /** The stream has events with this data, and they keep their ids, revisions and positions too. */
+  /**
+   * Asserts a stream's data, and returns a check that also compares IDs, revisions and positions.
+   */
   private static Check holds(Clients node, String stream, String... data) throws Exception {
     List<String> stored = lines(node, stream);
     assertThat(stored).map(line -> line.substring(0, line.indexOf(' '))).containsExactly(data);
@@ -171,7 +173,7 @@ final class EventFeatures {
     return both(holds(node, name, "2", "3"), holds(node, name + "-cut", "2"));
   }
 
-  /** Whatever the rules are for a stream with metadata but no events, all releases agree. */
+  /** All releases must treat a stream with metadata but no events in the same way. */
   private static Check metadataWithoutEvents(Clients node, String name) throws Exception {
     var metadata = new StreamMetadata();
     metadata.setMaxCount(10L);

@@ -67,7 +67,7 @@ final class KeyValueFeatures {
           new Feature("plain frames", KeyValueFeatures::plainFrames),
           new Feature("the JSON gateway", KeyValueFeatures::gateway));
 
-  /** Longer than the test runs. */
+  /** Long enough that no lease expires during the test. */
   private static final long LEASE_SECONDS = 3600;
 
   private KeyValueFeatures() {}
@@ -85,7 +85,10 @@ final class KeyValueFeatures {
     return keys(node).range(prefix.setRangeEnd(copyFromUtf8(name + "0")).build()).getKvsList();
   }
 
-  /** The keys under {@code name/} have these values, and keep their revisions and leases too. */
+  /**
+   * Asserts the values under {@code name/}, and returns a check that also compares revisions and
+   * leases.
+   */
   private static Check holds(Clients node, String name, String... values) {
     List<KeyValue> stored = under(node, name);
     assertThat(stored).map(pair -> pair.getValue().toStringUtf8()).containsExactly(values);
@@ -205,7 +208,9 @@ final class KeyValueFeatures {
     };
   }
 
-  /** Early releases lack the service, but hold the keys that its clients wait on. */
+  /**
+   * Early releases do not support the Lock service, but store the keys that its clients wait on.
+   */
   private static Check locks(Clients node, String name) {
     var locks = LockGrpc.newBlockingStub(node.store());
     var request = LockRequest.newBuilder().setName(copyFromUtf8(name));

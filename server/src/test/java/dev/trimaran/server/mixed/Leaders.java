@@ -52,7 +52,7 @@ final class Leaders {
     return false;
   }
 
-  /** True once every node's gossip says so, because clients may ask any of them. */
+  /** Returns whether every node's gossip names this leader, because clients may query any node. */
   private static boolean leadsEvents(ClusterLayout layout, int node, List<Clients> all) {
     boolean agreed = true;
     for (int other : layout.founders()) {
@@ -78,7 +78,7 @@ final class Leaders {
     try {
       transfer.run();
     } catch (StatusRuntimeException e) {
-      // That node does not lead, or a transfer is under way. The caller polls.
+      // That node is not the leader, or a transfer is in progress. The caller retries.
     }
   }
 }

@@ -36,7 +36,7 @@ class MixedReleaseIT {
 
   private static final String HEAP = "512m";
 
-  /** After a failure it keeps the nodes' logs and data. */
+  /** Holds the nodes' logs and data, and is kept if the test fails. */
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path directory = Path.of("");
 

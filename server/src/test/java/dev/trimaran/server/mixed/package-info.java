@@ -1,7 +1,7 @@
 /**
  * Checks the promise of a rolling upgrade: while one node still runs the earlier release, nothing
- * that clients do through upgraded nodes keeps that release from leading, or the others from going
- * back to it.
+ * that clients do through upgraded nodes keeps that release from leading, or the upgraded nodes
+ * from being rolled back.
  *
  * <pre>
  *   n1   n2   n3    leader   clients

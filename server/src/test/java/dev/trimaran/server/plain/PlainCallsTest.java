@@ -52,7 +52,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every path to a service has the same limits, and ends its calls in the same way. */
+/** Every transport enforces the same limits, and terminates calls in the same way. */
 @Tag("slow")
 class PlainCallsTest {
   enum Route {

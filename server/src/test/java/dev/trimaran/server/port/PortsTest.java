@@ -54,7 +54,7 @@ class PortsTest {
 
   /** Clients fail over to another node after UNAVAILABLE, and treat any other status as final. */
   @Test
-  void aNodeThatStopsEndsItsStreamsAsUnavailable() throws Exception {
+  void shutdownClosesStreamsWithUnavailable() throws Exception {
 
     List<CompletableFuture<Status>> ends = new ArrayList<>();
     CountDownLatch begun = new CountDownLatch(2 * STREAMS);

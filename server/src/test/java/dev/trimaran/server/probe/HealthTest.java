@@ -30,7 +30,7 @@ class HealthTest {
   @Test
   void aNodeWithoutSpaceOnItsDiskIsNotHealthy(@TempDir Path directory) throws Exception {
     var listen = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-    // No disk has as much free space as this node wants.
+    // No disk has as much free space as this configuration requires.
     WalConfig wal = new WalConfig(64 << 20, 4 << 20, 1, Long.MAX_VALUE);
     KvMachine machine = new KvMachine(KvLimits.DEFAULT);
     try (RealWorld world =

@@ -115,7 +115,7 @@ class ReleasedDataTest {
 
   /** The member ID 0 records that a store compacts by default. */
   @Test
-  void theStoreDoesNotGetTheDefaultsOfANewStore() {
+  void anUpgradedStoreDoesNotEnableDefaultCompaction() {
     assertThat(kv(node).reader().members()).isNotEmpty().noneMatch(member -> member.getID() == 0);
   }
 
@@ -188,7 +188,7 @@ class ReleasedDataTest {
     return new Jedis(address.getHostString(), address.getPort(), 60_000);
   }
 
-  /** The entries of a cache, as lines. */
+  /** Returns one line for each entry of a cache. */
   private static List<String> cached(CacheServer server) {
     List<String> found = new ArrayList<>();
     try (Jedis cache = client(server)) {
@@ -229,7 +229,7 @@ class ReleasedDataTest {
         .isEqualTo(ReleasedData.expected("events.txt"));
   }
 
-  /** The released events, as lines. */
+  /** Returns one line for each event that the earlier release wrote. */
   private static List<String> events(EventServer server, long next) throws Exception {
     KurrentDBClient client = client(server);
     var all = ReadAllOptions.get().forwards().fromStart().maxCount(next);
@@ -340,7 +340,9 @@ class ReleasedDataTest {
         .containsExactly("a0 196", "a1 153", "a2 159", "a3 165", "a4 171", "a5 177", "a6 1183");
   }
 
-  /** Continues the released read model with 1000 more for account a6, and returns its rows. */
+  /**
+   * Deposits 1000 in account a6, resumes the earlier release's read model, and returns its rows.
+   */
   static List<String> balancesAfterADeposit(ReleasedData released, EventServer server)
       throws Exception {
     var database = new JdbcDatabase("jdbc:sqlite:" + released.path("readmodel.db"));

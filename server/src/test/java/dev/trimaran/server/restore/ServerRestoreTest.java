@@ -113,7 +113,7 @@ class ServerRestoreTest {
   }
 
   @Test
-  void keysOfAnotherMasterKeyChangeNothing() throws IOException {
+  void restoreRejectsKeysEncryptedWithAnotherMasterKey() throws IOException {
     Files.writeString(directory.resolve("master"), "0f".repeat(32));
     var key =
         SubjectKey.newBuilder().setSubject("anna").setWrapped(ByteString.copyFrom(new byte[64]));

@@ -145,7 +145,7 @@ class ServerTlsTest {
   }
 
   @Test
-  void aCertificateThatIsCertainToFailStopsTheStart() throws IOException {
+  void anUnusableCertificatePreventsStartup() throws IOException {
     install(NODE.expired());
     assertThatThrownBy(() -> load(CLIENTS)).hasMessageContainingAll("own.crt", "expired at");
     install(CertificateRequest.server("n1", "127.0.0.1"));
@@ -170,7 +170,7 @@ class ServerTlsTest {
   }
 
   @Test
-  void theReleasedSettingsOfARoleStillStartWithAnExpiredCertificate() throws IOException {
+  void anExpiredRoleSpecificCertificateDoesNotPreventStartup() throws IOException {
     install(NODE.expired());
     ServerTls tls = load("--roles=events --events-tls-cert=@/own.crt --events-tls-key=@/own.key");
     assertThat(tls.events()).isPresent();
@@ -210,7 +210,7 @@ class ServerTlsTest {
   }
 
   @Test
-  void aReloadReplacesTheCertificateAndABrokenFileKeepsIt() throws IOException {
+  void aReloadReplacesTheCertificateUnlessTheFileIsInvalid() throws IOException {
     ServerTls tls = load(CLIENTS + " --tls-mode=optional");
     Credential renewed = install(NODE.validFor(Duration.ofDays(2)));
     tls.reload(Instant.now());
@@ -230,7 +230,7 @@ class ServerTlsTest {
 
   @Test
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX permissions")
-  void aSelfSignedKeyIsPrivate() throws IOException {
+  void onlyTheOwnerCanReadASelfSignedKey() throws IOException {
     load("--auto-tls");
     assertThat(Files.getPosixFilePermissions(directory.resolve("data/tls/client.key")))
         .isEqualTo(PosixFilePermissions.fromString("rw-------"));

@@ -13,9 +13,8 @@ import java.lang.foreign.ValueLayout;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A server whose fsyncs fail from the moment that a line comes on its standard input: a seccomp
- * filter over the whole process then makes the kernel answer fsync and fdatasync with EIO. Needs
- * Linux, but no privilege.
+ * A server whose fsyncs fail once it has read a line from standard input. A process-wide seccomp
+ * filter then makes fsync and fdatasync return EIO. Requires Linux, but no privileges.
  */
 public final class FailingSyncs {
 
@@ -79,7 +78,7 @@ public final class FailingSyncs {
     }
   }
 
-  /** A BPF instruction: the operation with its two jumps above it, and the operand. */
+  /** Writes a BPF instruction. The upper bytes of {@code operation} hold the two jump offsets. */
   private static void instruction(MemorySegment code, int at, int operation, int operand) {
     code.set(ValueLayout.JAVA_INT, at * 8L, operation);
     code.set(ValueLayout.JAVA_INT, at * 8L + 4, operand);

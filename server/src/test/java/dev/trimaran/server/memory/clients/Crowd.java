@@ -24,7 +24,7 @@ final class Crowd implements AutoCloseable {
     this.port = port;
   }
 
-  /** Returns a recipe that runs only alone, because its scenario opens many connections itself. */
+  /** Returns a recipe without concurrent clients, because its scenario opens many connections. */
   static Recipe recipe(Target target, String title, String commands, Scenario scenario) {
     Recipe.Request request =
         client -> {

@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.IntFunction;
 
-/** One message for many recipients. A copy for each would exceed the heap, and all must get it. */
+/** Every recipient must receive a message, although one copy for each would exceed the heap. */
 final class FanOuts {
 
   private static final int RECIPIENTS = 1000;

@@ -42,7 +42,7 @@ final class RawClient implements AutoCloseable {
     return IntStream.range(0, count).mapToObj(argument).toArray();
   }
 
-  /** Returns bytes of which no part repeats, so that the node cannot share it within a reply. */
+  /** Returns non-repeating bytes, so that the node cannot deduplicate parts of a reply. */
   static byte[] noise(int seed, int length) {
     byte[] bytes = new byte[length];
     long state = seed;
@@ -57,7 +57,7 @@ final class RawClient implements AutoCloseable {
     socket.getOutputStream().write(request);
   }
 
-  /** Sends a request on a connection that the node may have closed for the memory that it held. */
+  /** Sends a request on a connection that the node may have closed to free memory. */
   void sendUnlessClosed(byte[] request) throws IOException {
     try {
       send(request);

@@ -34,7 +34,7 @@ public final class EtcdBook implements RecipeBook {
           LockGrpc.getServiceDescriptor(),
           ElectionGrpc.getServiceDescriptor());
 
-  /** The names of the methods without a recipe, by the reason. */
+  /** The methods that need no recipe, grouped by the reason. */
   private static final Map<String, List<String>> BOUNDED =
       Map.of(
           "keeps nothing of the request, and has a response of a fixed size",

@@ -109,7 +109,7 @@ record SessionRecipes(Transport via, StoreData data) {
         .isEqualTo(LEASED_KEYS);
   }
 
-  /** Over plain frames, each renewal is a call, which has its own end. */
+  /** Over plain frames, each renewal is a separate call with its own final status. */
   private void renew() {
     int count = via.name().equals(Transport.GRPC) ? Soak.size(1500, 50_000) : 100;
     try (var renewals =

@@ -58,7 +58,9 @@ record Transport(String name, StoreData data, int port) {
         .withClients(8);
   }
 
-  /** A request that is answered when it is alone, and may be rejected among others. */
+  /**
+   * Returns a recipe whose request must succeed alone, but may be rejected under concurrent load.
+   */
   <Q extends Message, R> Recipe unary(
       String title, MethodDescriptor<Q, R> method, Q request, Consumer<R> check) {
     return recipe(

@@ -108,7 +108,7 @@ public final class EventDataBook implements RecipeBook {
             .withClients(KEYS - 1));
   }
 
-  /** Halves an append until the node has memory for it. An eighth must fit. */
+  /** Halves an append until the node has memory for it. An eighth of the original size must fit. */
   private void appendLargest(String stream, int maxEvents, int eventBytes) {
     ByteString data = ByteString.copyFrom(new byte[eventBytes]);
     for (int events = maxEvents; events >= maxEvents / 8; events /= 2) {
@@ -172,7 +172,7 @@ public final class EventDataBook implements RecipeBook {
     assertThat(log().appendEvents(append.build()).hasConditionFailed()).isTrue();
   }
 
-  /** The append is larger than the room in the tables, so it changes nothing. */
+  /** The append exceeds the free space in the tables, so it changes nothing. */
   private void appendNames(int events, int tags, int length) {
     var write = write("data-names");
     for (int i = 0; i < events; i++) {

@@ -20,7 +20,7 @@ public record Recipe(
   }
 
   public interface Request {
-    /** The client is 0 when it is alone, and from 1 to {@code clients} otherwise. */
+    /** The client number is 0 in the single-client phase, and 1 to {@code clients} otherwise. */
     void send(int client) throws Exception;
   }
 

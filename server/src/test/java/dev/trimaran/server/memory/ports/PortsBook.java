@@ -49,7 +49,7 @@ public final class PortsBook implements RecipeBook {
   private static final byte[] EMPTY = RawHttp2.message(new byte[0]);
   private static final byte[] SMALL_RANGE = field(1, 1);
 
-  /** Only a running node has its routes, so a recipe compares this list with them. */
+  /** Only a running node can list its routes, so a recipe checks this list against that node. */
   private static final List<String> PATHS =
       List.of(
           "/",
@@ -331,7 +331,7 @@ public final class PortsBook implements RecipeBook {
     CompletableFuture.allOf(sent).completeOnTimeout(null, 700, TimeUnit.MILLISECONDS).join();
   }
 
-  /** The padding is an unknown field, so the store has nothing to do but to check the size. */
+  /** The padding is an unknown field, so the store only has to check the size. */
   private void largestMessages() throws IOException {
     byte[] request =
         shared.computeIfAbsent(0, unused -> Bytes.concat(SMALL_RANGE, field(15, KV_BYTES)));

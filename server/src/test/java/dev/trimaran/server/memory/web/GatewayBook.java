@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What JSON adds to the cost of etcd's methods, which have their own recipes. */
+/** Recipes for the memory overhead of JSON. etcd's methods themselves have separate recipes. */
 public final class GatewayBook implements RecipeBook {
 
   private static final String RANGE = "/v3/kv/range";
@@ -118,7 +118,7 @@ public final class GatewayBook implements RecipeBook {
         name, request, Stream.of(paths).map("gateway "::concat).toArray(String[]::new));
   }
 
-  /** The body lacks its end, so no method is executed. */
+  /** The body is truncated, so no method is executed. */
   private void largestTree(List<String> paths) throws IOException {
     String body = "{'x':[" + "{'':{}},".repeat(300_000);
     for (String path : paths) {
@@ -182,7 +182,9 @@ public final class GatewayBook implements RecipeBook {
     return "{'key':'%s','value':'%s'}".formatted(base64(key), base64("\0".repeat(valueBytes)));
   }
 
-  /** Deletes the keys below {@code web/} with their history, and waits until the store is open. */
+  /**
+   * Deletes the keys under {@code web/} with their history, and waits until writes are accepted.
+   */
   static void removeKeys(Http gateway) throws IOException {
     String deleted =
         gateway.post(DELETE, "{" + prefix("web/") + "}").expect(200, "revision").text();

@@ -46,7 +46,7 @@ record Http(int port) {
       return this;
     }
 
-    /** A client that is alone must get its result. Others may be rejected. */
+    /** A single client must get its result. Concurrent clients may be rejected. */
     void expect(int client, int expected, String part) {
       if (client == 0 || !isRejected()) {
         expect(expected, part);
@@ -110,8 +110,8 @@ record Http(int port) {
   }
 
   /**
-   * Sends a request on many connections, and reads one byte from each before it closes any. A full
-   * node may close the connections of a client that is not alone.
+   * Sends a request on many connections, and reads one byte from each before closing any. With
+   * concurrent clients, a node that is short of memory may close the connections.
    */
   void stall(int client, int connections, String path, @Nullable String body) throws IOException {
     String content = body == null ? "" : body;
