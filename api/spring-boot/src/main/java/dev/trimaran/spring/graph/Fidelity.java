@@ -44,8 +44,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * What is known about the copy of an object before it is read, apart from the object's parts. A
- * graph has the worst fidelity of its objects.
+ * The certainty that an object's copy will equal the object, ignoring the object's parts. A graph
+ * has the worst fidelity of its objects.
  */
 enum Fidelity {
   /** The copy equals the object and fits the {@link Budget}, so the writer need not read it. */

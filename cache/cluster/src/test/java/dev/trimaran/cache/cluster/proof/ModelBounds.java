@@ -7,7 +7,7 @@ import java.util.Locale;
 /**
  * The size of a model, and how often each event may happen in one trace.
  *
- * @param members how many of the nodes are in the in-sync set at the start
+ * @param members how many of the nodes are in the set of in-sync replicas at the start
  */
 record ModelBounds(int nodes, int members, Counts max) {
 

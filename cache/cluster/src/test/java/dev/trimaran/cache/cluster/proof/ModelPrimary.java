@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * The state of a primary for one epoch.
  *
  * @param row the latest row that the primary has read; the table may have a newer row
- * @param asked the proposed in-sync set, or the row's set if no change is pending
+ * @param asked the proposed set of in-sync replicas, or the row's set if no change is pending
  * @param handsOver whether it has proposed a handover
  * @param barrier the position of its barrier
  * @param acknowledged the position up to which it has answered clients; never decreases

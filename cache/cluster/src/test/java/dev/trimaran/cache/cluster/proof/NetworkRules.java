@@ -53,8 +53,8 @@ final class NetworkRules {
 
   /**
    * A process loses its memory, its promises included, and starts with a new incarnation number.
-   * The old incarnation stays in the in-sync set, but never responds. Enough members remain to be
-   * fenced.
+   * The old incarnation stays in the set of in-sync replicas, but never responds. Enough members
+   * remain to be fenced.
    */
   static void aProcessRestarts(ModelSteps steps) {
     ModelState state = steps.state;

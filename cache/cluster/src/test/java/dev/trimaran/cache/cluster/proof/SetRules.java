@@ -8,8 +8,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The in-sync set changes in three steps: the primary proposes a set, the table accepts it, and the
- * primary reads the new row.
+ * The set of in-sync replicas changes in three steps: the primary proposes a set, the table accepts
+ * it, and the primary reads the new row.
  */
 final class SetRules {
 

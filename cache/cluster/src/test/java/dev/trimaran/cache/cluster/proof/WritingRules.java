@@ -25,7 +25,10 @@ final class WritingRules {
     });
   }
 
-  /** Effects are sent one at a time, also to nodes outside the in-sync set so they can catch up. */
+  /**
+   * Effects are sent one at a time, also to nodes outside the set of in-sync replicas so they can
+   * catch up.
+   */
   static void thePrimarySendsAnEffect(ModelSteps steps) {
     steps.forEachPrimary((node, primary) -> {
       for (ModelNode replica : steps.state.nodes()) {
