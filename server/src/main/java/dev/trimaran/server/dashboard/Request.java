@@ -58,6 +58,14 @@ final class Request {
     return 32L * exchange.query().length() + (body > MAX_BODY_BYTES ? 0 : 12L * body);
   }
 
+  /**
+   * Returns the part of {@link #inputBytes} that only the parser needed. Its buffers grow with the
+   * longest field.
+   */
+  long parserBytes() {
+    return 4L * fields.values().stream().mapToInt(String::length).max().orElse(0);
+  }
+
   private void readBody() throws RejectedRequestException {
     byte[] body = exchange.body();
     if (body.length > MAX_BODY_BYTES) {

@@ -153,11 +153,11 @@ final class WebServer implements AutoCloseable {
         meter) {
       ReadMeter.reserve(REQUEST_BYTES);
       ReadMeter.release(REQUEST_BYTES / 2);
-      respond(exchange);
+      respond(exchange, memory);
     }
   }
 
-  private void respond(BlockingExchange exchange)
+  private void respond(BlockingExchange exchange, Reservation memory)
       throws IOException, InterruptedException, RejectedRequestException {
     checkSite(exchange);
     String method = exchange.method();
@@ -176,7 +176,10 @@ final class WebServer implements AutoCloseable {
       checkPassword(exchange);
       ReadMeter.reserve(Request.inputBytes(exchange) + REQUEST_BYTES / 4);
       ReadMeter.release(REQUEST_BYTES / 4); // This leaves room for the replies to a write.
-      Object result = route.handle(new Request(exchange));
+      var request = new Request(exchange);
+      // The store takes the memory for a write from the same limit.
+      memory.release(request.parserBytes());
+      Object result = route.handle(request);
       if (result != null) {
         Request.JSON.writeValue(exchange.stream("application/json"), result);
       }

@@ -3,9 +3,22 @@ package dev.trimaran.server.dashboard;
 import static dev.trimaran.server.dashboard.ByteText.utf8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.base.memory.Purpose;
+import dev.trimaran.server.config.HostPort;
+import dev.trimaran.server.config.ServerConfig;
+import dev.trimaran.server.http.PortTls;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class MemoryLimitsTest {
@@ -16,6 +29,25 @@ class MemoryLimitsTest {
     assertThat(Dashboard.traceBytes(16 << 20, 256 << 20)).isEqualTo(2 << 20);
     assertThat(Dashboard.traceBytes(8 << 20, 256 << 20)).isEqualTo(8 << 20);
     assertThat(Dashboard.traceBytes(1 << 30, 256 << 20)).isEqualTo(16 << 20);
+  }
+
+  @Test
+  void theParsersMemoryIsReleasedBeforeAWrite() throws Exception {
+    var memory = MemoryAccount.forRoles();
+    Route reportUsage = request -> memory.pool(Purpose.HTTP).usedBytes();
+    var listen = new HostPort("127.0.0.1", 0);
+    var config = new ServerConfig.Dashboard(listen, new LinkedHashMap<>(), Optional.empty());
+    var nodes = new DashboardNodes(config, "n1", null);
+    var routes = Map.of("POST /api/cache", reportUsage);
+    try (var server = new WebServer(config, PortTls.NONE, nodes, routes, memory);
+        var client = HttpClient.newHttpClient()) {
+      var request =
+          HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port() + "/api/cache"))
+              .POST(BodyPublishers.ofString("{\"value\":\"" + "v".repeat(1_000_000) + "\"}"))
+              .build();
+      long usedBytes = Long.parseLong(client.send(request, BodyHandlers.ofString()).body());
+      assertThat(usedBytes).isBetween(8_000_000L, 9_000_000L);
+    }
   }
 
   @Test
