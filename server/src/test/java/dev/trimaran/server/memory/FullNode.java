@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** A server process with all roles, a heap of 256 MB, and data up to its limits. */
 final class FullNode implements AutoCloseable {
@@ -95,6 +96,18 @@ final class FullNode implements AutoCloseable {
         .results()
         .forEach(used -> bytes.put(used.group(1), (long) Double.parseDouble(used.group(2))));
     return bytes;
+  }
+
+  /** Returns the metrics that show who holds the memory. */
+  String describeMemory() {
+    try {
+      return get("/metrics")
+          .lines()
+          .filter(line -> line.startsWith("trimaran_memory_used_bytes"))
+          .collect(Collectors.joining("\n"));
+    } catch (IOException e) {
+      return "the metrics are unavailable: " + e;
+    }
   }
 
   private String get(String path) throws IOException {

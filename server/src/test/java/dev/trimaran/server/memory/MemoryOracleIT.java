@@ -84,10 +84,11 @@ class MemoryOracleIT {
     } catch (Exception | AssertionError e) {
       try (FullNode failed = requireNonNull(node)) {
         node = null;
+        String memory = failed.describeMemory();
         Await.pause(Duration.ofMillis(500)); // A client can notice an exit before this process.
         String outcome = (failed.process().isAlive() ? "FAILED " : "EXITED ") + title;
         System.out.println(outcome);
-        throw new AssertionError(outcome + "\n" + failed.process().tail(), e);
+        throw new AssertionError(outcome + "\n" + memory + "\n" + failed.process().tail(), e);
       }
     }
   }

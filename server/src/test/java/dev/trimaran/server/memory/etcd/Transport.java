@@ -2,6 +2,7 @@ package dev.trimaran.server.memory.etcd;
 
 import static dev.trimaran.server.memory.etcd.StoreData.isAccepted;
 import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
@@ -20,9 +21,11 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -33,6 +36,9 @@ record Transport(String name, StoreData data, int port) {
 
   static final String GRPC = "grpc";
   static final String PLAIN = "plain";
+
+  /** The number of responses that all calls have read. */
+  private static final AtomicLong RESPONSES = new AtomicLong();
 
   interface Call<R> extends AutoCloseable {
     /** Returns the next response, or null at the end. Throws the status of a failed call. */
@@ -96,8 +102,7 @@ record Transport(String name, StoreData data, int port) {
 
   private <Q, R> Call<R> grpc(MethodDescriptor<Q, R> method, Q request, int times) {
     BlockingQueue<Supplier<@Nullable R>> received = new LinkedBlockingQueue<>();
-    ClientCall<Q, R> call =
-        data.channel().newCall(method, CallOptions.DEFAULT.withDeadlineAfter(Await.TIMEOUT));
+    ClientCall<Q, R> call = data.channel().newCall(method, CallOptions.DEFAULT);
     call.start(
         new ClientCall.Listener<>() {
           @Override
@@ -119,11 +124,7 @@ record Transport(String name, StoreData data, int port) {
       @Override
       public @Nullable R poll() {
         call.request(1);
-        try {
-          return received.take().get();
-        } catch (InterruptedException e) {
-          throw new AssertionError(e);
-        }
+        return awaitResponse(() -> received.poll(Await.TIMEOUT.toMillis(), MILLISECONDS)).get();
       }
 
       @Override
@@ -131,6 +132,34 @@ record Transport(String name, StoreData data, int port) {
         call.cancel("done", null);
       }
     };
+  }
+
+  private interface TimedWait<T> {
+    /** Returns null after {@link Await#TIMEOUT}. */
+    @Nullable T poll() throws IOException, InterruptedException;
+  }
+
+  /**
+   * Waits while the node makes progress. A node with little memory answers calls in turn, so a
+   * deadline for the last of many calls would test the machine's speed.
+   */
+  private static <T> T awaitResponse(TimedWait<T> wait) {
+    try {
+      long before;
+      do {
+        before = RESPONSES.get();
+        T response = wait.poll();
+        if (response != null) {
+          RESPONSES.incrementAndGet();
+          return response;
+        }
+      } while (RESPONSES.get() > before);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (InterruptedException e) {
+      throw new AssertionError(e);
+    }
+    throw new AssertionError("no call has received a response for " + Await.TIMEOUT);
   }
 
   private static <R> @Nullable R end(Status status) {
@@ -166,7 +195,7 @@ record Transport(String name, StoreData data, int port) {
     @Override
     public @Nullable R poll() {
       try {
-        byte[] body = new byte[in.readInt()];
+        byte[] body = new byte[awaitResponse(this::readLength)];
         byte type = in.readByte();
         in.readInt();
         in.readFully(body);
@@ -177,6 +206,16 @@ record Transport(String name, StoreData data, int port) {
                     .withDescription(new String(body, 1, body.length - 1, StandardCharsets.UTF_8)));
       } catch (IOException e) {
         throw new UncheckedIOException(e);
+      }
+    }
+
+    private @Nullable Integer readLength() throws IOException {
+      in.mark(Integer.BYTES);
+      try {
+        return in.readInt();
+      } catch (SocketTimeoutException e) {
+        in.reset();
+        return null;
       }
     }
 
