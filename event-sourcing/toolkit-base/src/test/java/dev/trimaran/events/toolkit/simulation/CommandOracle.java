@@ -19,6 +19,9 @@ final class CommandOracle implements ProcessListener {
 
   private final Map<String, Set<Instance>> executors = new HashMap<>();
 
+  /** For each command, the position of the newest lease under which it was executed. */
+  private final Map<String, Long> leases = new HashMap<>();
+
   CommandOracle(Simulation world) {
     this.world = world;
   }
@@ -41,6 +44,7 @@ final class CommandOracle implements ProcessListener {
 
   void executed(Billing.Note note, Billing.Outcome outcome, Instance instance) {
     executors.computeIfAbsent(note.name(), unused -> new HashSet<>()).add(instance);
+    leases.merge(note.name(), instance.lease, Math::max);
     world.trace(() -> "command " + note.name() + " is " + outcome);
     outcomes.computeIfAbsent(note.name(), unused -> new HashSet<>()).add(outcome);
   }
@@ -72,9 +76,20 @@ final class CommandOracle implements ProcessListener {
       }
     }
     // Likewise, a checkpoint can be stored although the log has lost its basis.
-    if (own != null && world.log.losses == 0) {
+    if (own != null && world.log.losses == 0 && !isLeftByFormerHolder(note, own)) {
       world.require(!isCheckpointed(own, note.order(), job), repeated + "after a checkpoint");
     }
+  }
+
+  /**
+   * Returns whether every executor of a command had lost its lease before the step was stored. The
+   * new holder finds such a step only when it delivers the input, so {@code undoneFrom} can pass it
+   * while the command is unfinished.
+   */
+  private boolean isLeftByFormerHolder(Billing.Note note, StoredStep step) {
+    long lease = leases.getOrDefault(note.name(), Long.MAX_VALUE);
+    return world.log.written("process:shop").stream()
+        .anyMatch(event -> event.position() > lease && event.position() < step.position());
   }
 
   private boolean isCheckpointed(StoredStep step, String order, Instance.Job job) {
