@@ -14,6 +14,9 @@ import tools.jackson.databind.json.JsonMapper;
 /** Reads the JSON that users have written without a tree, which can take 50 times its size. */
 final class JsonFields {
 
+  /** Bounds the fixed cost of the fields, which exceeds what a request reserves for short ones. */
+  static final int MAX_FIELDS = 100;
+
   private static final int MAX_FIELD_CHARS = 64 << 10;
   private static final JsonMapper REQUESTS = mapper(Request.MAX_BODY_BYTES);
   private static final JsonMapper EVENTS = mapper(MAX_FIELD_CHARS);
@@ -33,7 +36,7 @@ final class JsonFields {
   /**
    * Returns the fields of a request's body.
    *
-   * @throws IllegalArgumentException if a field is an array or an object
+   * @throws IllegalArgumentException if a field is an array or an object, or there are too many
    */
   static Map<String, String> ofRequest(byte[] json) {
     Map<String, String> fields = new HashMap<>();
@@ -71,6 +74,9 @@ final class JsonFields {
         if (isWanted.test(name)) {
           Checks.argument(value.isScalarValue(), "a field must not be an array or an object");
           fields.put(name, parser.getValueAsString(""));
+          Checks.argument(
+              fields.size() <= MAX_FIELDS,
+              "it has more than " + MAX_FIELDS + " fields; send only those that the route uses");
         }
         parser.skipChildren();
       }

@@ -2,6 +2,7 @@ package dev.trimaran.server.dashboard;
 
 import static dev.trimaran.server.dashboard.ByteText.utf8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.trimaran.base.memory.MemoryAccount;
 import dev.trimaran.base.memory.Purpose;
@@ -19,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 import org.junit.jupiter.api.Test;
 
 class MemoryLimitsTest {
@@ -48,6 +50,20 @@ class MemoryLimitsTest {
       long usedBytes = Long.parseLong(client.send(request, BodyHandlers.ofString()).body());
       assertThat(usedBytes).isBetween(8_000_000L, 9_000_000L);
     }
+  }
+
+  @Test
+  void aRequestWithTooManyFieldsIsRejected() {
+    var body = new StringJoiner(",", "{", "}");
+    for (int i = 0; i < JsonFields.MAX_FIELDS; i++) {
+      body.add("\"" + i + "\":1");
+    }
+    assertThat(JsonFields.ofRequest(utf8(body.toString()))).hasSize(JsonFields.MAX_FIELDS);
+
+    body.add("\"extra\":1");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> JsonFields.ofRequest(utf8(body.toString())))
+        .withMessageContaining("more than 100 fields");
   }
 
   @Test
