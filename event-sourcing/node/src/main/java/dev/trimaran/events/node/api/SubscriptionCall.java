@@ -15,12 +15,16 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 
 /**
  * Serves a catch-up subscription: a confirmation message followed by an unbounded sequence of
  * events. The subscription ends when the client disconnects or the stream is permanently deleted.
  * If the client asked to be served by the leader, the subscription also ends when this node loses
  * leadership.
+ *
+ * <p>A method that waits for events must not have a page in a local variable. The interpreter keeps
+ * such a page reachable after its last use, when the memory account no longer counts it.
  */
 final class SubscriptionCall implements SubscriptionSink {
 
@@ -76,27 +80,32 @@ final class SubscriptionCall implements SubscriptionSink {
   }
 
   private void followAll(long after) throws IOException, InterruptedException {
-    EventReader reader = services.reader();
     var subscription =
         new AllSubscription(after, streams.residualFilter(options.filter()), options.interval());
     while (isRunning()) {
-
-      EventReader.AllPage page =
-          replies.nextAllPage(bytes ->
-              streams.all(
-                  options,
-                  subscription.selector(),
-                  subscription.next(),
-                  services.config().pageEvents(),
-                  bytes));
-      long logEnd = Math.max(page.next(), page.end() ? page.next() : reader.nextPosition());
-      subscription.page(page.events(), page.next(), logEnd, this);
+      boolean isAtEnd = addAllPage(subscription);
       replies.endPage();
-      if (page.end()) {
-
-        reader.awaitBeyond(subscription.next(), POLL_INTERVAL);
+      if (isAtEnd) {
+        services.reader().awaitBeyond(subscription.next(), POLL_INTERVAL);
       }
     }
+  }
+
+  /** Adds the next page to the replies, and returns whether it reached the end of the log. */
+  private boolean addAllPage(AllSubscription subscription)
+      throws IOException, InterruptedException {
+    EventReader.AllPage page =
+        replies.nextAllPage(bytes ->
+            streams.all(
+                options,
+                subscription.selector(),
+                subscription.next(),
+                services.config().pageEvents(),
+                bytes));
+    long logEnd =
+        page.end() ? page.next() : Math.max(page.next(), services.reader().nextPosition());
+    subscription.page(page.events(), page.next(), logEnd, this);
+    return page.end();
   }
 
   private void followStream(long after) throws IOException, InterruptedException {
@@ -107,25 +116,33 @@ final class SubscriptionCall implements SubscriptionSink {
     var subscription = new StreamSubscription(after);
     while (isRunning()) {
       long logEnd = reader.nextPosition();
-
-      EventReader.StreamPage page =
-          replies.nextStreamPage(bytes ->
-              streams.stream(options, subscription.next(), services.config().pageEvents(), bytes));
-      switch (page.state().kind()) {
-        case TOMBSTONED -> throw Failures.streamDeleted(options.stream());
-        case ABSENT, SOFT_DELETED ->
-            subscription.page(List.of(), subscription.next(), true, page.state().revision(), this);
-        case LIVE ->
-            subscription.page(
-                page.events(), page.next(), page.end(), page.state().revision(), this);
-      }
+      OptionalLong end = addStreamPage(subscription);
       replies.endPage();
-      boolean atEnd = page.end() || page.state().kind() != StreamState.Kind.LIVE;
-      if (atEnd && streams.state(options.stream()).revision() <= page.state().revision()) {
-
+      if (end.isPresent() && streams.state(options.stream()).revision() <= end.getAsLong()) {
         reader.awaitChange(options.stream(), logEnd, POLL_INTERVAL);
       }
     }
+  }
+
+  /**
+   * Adds the next page to the replies.
+   *
+   * @return the stream's last revision if the page reached the end of the stream
+   */
+  private OptionalLong addStreamPage(StreamSubscription subscription)
+      throws IOException, InterruptedException {
+    EventReader.StreamPage page =
+        replies.nextStreamPage(bytes ->
+            streams.stream(options, subscription.next(), services.config().pageEvents(), bytes));
+    long last = page.state().revision();
+    switch (page.state().kind()) {
+      case TOMBSTONED -> throw Failures.streamDeleted(options.stream());
+      case ABSENT, SOFT_DELETED ->
+          subscription.page(List.of(), subscription.next(), true, last, this);
+      case LIVE -> subscription.page(page.events(), page.next(), page.end(), last, this);
+    }
+    boolean isAtEnd = page.end() || page.state().kind() != StreamState.Kind.LIVE;
+    return isAtEnd ? OptionalLong.of(last) : OptionalLong.empty();
   }
 
   private boolean isRunning() {
