@@ -43,7 +43,7 @@ record PageTables(Results results) {
   /** This suite has the same baseline as "events", so its table shows only the ratios to it. */
   private static final String REPEATED_BASELINE = "events-postgres";
 
-  private static final String LOCK = "lock and unlock, 1 thread";
+  static final String LOCK = "lock and unlock, 1 thread";
   private static final String CLUSTER_SET = "SET 64 B, pipeline 16, RF 2";
   private static final List<Headline> HEADLINES =
       List.of(
@@ -128,7 +128,7 @@ record PageTables(Results results) {
       SuiteResult suite = suite(name);
       for (Comparison row : suite.comparisons()) {
         Spread warm = row.ratios().get(WARM);
-        if (warm != null && row.metric() == Metric.PER_SECOND && !isRepeated(suite, row)) {
+        if (warm != null && row.metric() == Metric.PER_SECOND) {
           candidates.add(new Candidate(suite, row, warm.median()));
         }
       }
@@ -149,11 +149,6 @@ record PageTables(Results results) {
             suite.ratioText(row, phase)
                 + (ratio.count() == 1 ? ", 1 pair" : "")
                 + (isUnclear ? ", no clear difference" : "")));
-  }
-
-  /** The page has one figure for each workload, and "api-lock" measures this one for longer. */
-  private static boolean isRepeated(SuiteResult suite, Comparison row) {
-    return suite.name().equals("api") && row.row().equals(LOCK);
   }
 
   /** Returns the absolute results of the suites in which only Trimaran ran. */
@@ -237,7 +232,6 @@ record PageTables(Results results) {
   private static List<Comparison> comparisons(SuiteResult suite, String program, String baseline) {
     return suite.comparisons().stream()
         .filter(each -> each.program().equals(program) && each.baseline().equals(baseline))
-        .filter(each -> !isRepeated(suite, each))
         .toList();
   }
 

@@ -30,7 +30,7 @@ class PerformancePageTest {
     if (newRun != null) {
       publish(Results.read(List.of(ROOT.resolve(newRun))));
     }
-    Results results = Results.read(List.of(RUN));
+    Results results = withOneResultPerWorkload(Results.read(List.of(RUN)));
     Map<String, String> files =
         Map.of(
             "README.md", updated("README.md", results),
@@ -45,6 +45,16 @@ class PerformancePageTest {
           .as("%s; regenerate it with -Dpublish=%s", file.getKey(), ROOT.relativize(RUN))
           .isEqualTo(file.getValue());
     }
+  }
+
+  /** Removes the row of "api" that "api-lock" measures with a warm-up of its own. */
+  private static Results withOneResultPerWorkload(Results results) {
+    for (SuiteResult suite : results.suites()) {
+      if (suite.name().equals("api")) {
+        suite.rows().removeIf(row -> row.name().equals(PageTables.LOCK));
+      }
+    }
+    return results;
   }
 
   private static String updated(String page, Results results) throws IOException {
