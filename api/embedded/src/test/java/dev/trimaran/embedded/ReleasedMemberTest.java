@@ -10,14 +10,12 @@ import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.process.HandlerFunction;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.io.loopback.FreePorts;
+import dev.trimaran.testsupport.Archives;
 import dev.trimaran.testsupport.Await;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Opens the directories of embedded members of releases 0.4.0 and 0.5.0. Each member ran on the
+ * Opens the directories of embedded members of every release since 0.4.0. Each member ran on the
  * default ports, stored the {@link MemberSamples} through the Java API, and its JVM then halted
  * without closing the member.
  *
@@ -37,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("slow")
 @ParameterizedClass
-@ValueSource(strings = {"0bab055", "89e8945"})
+@ValueSource(strings = {"0bab055", "89e8945", "2b22e38"})
 class ReleasedMemberTest {
 
   @SuppressWarnings("NullAway.Init")
@@ -51,7 +49,7 @@ class ReleasedMemberTest {
 
   @BeforeParameterizedClassInvocation
   static void start(String release, @TempDir Path directory) throws IOException {
-    unpack(release, directory);
+    Archives.unpackReleased(release, directory);
     MemberBuilder builder =
         EmbeddedMember.builder()
             .directory(directory.resolve("member"))
@@ -118,18 +116,5 @@ class ReleasedMemberTest {
         .as(sample.name())
         .isTrue();
     assertThat(map.size()).as(sample.name()).isOne();
-  }
-
-  private static void unpack(String release, Path directory) throws IOException {
-    Path archive = Path.of("src/test/resources/released", release + ".zip");
-    try (var zip = new ZipInputStream(Files.newInputStream(archive))) {
-      for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-        if (entry.isDirectory()) {
-          Files.createDirectories(directory.resolve(entry.getName()));
-        } else {
-          Files.copy(zip, directory.resolve(entry.getName()));
-        }
-      }
-    }
   }
 }

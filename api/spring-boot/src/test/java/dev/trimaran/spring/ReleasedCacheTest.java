@@ -41,7 +41,10 @@ import redis.clients.jedis.Jedis;
 class ReleasedCacheTest {
 
   private static final Path RELEASE_0_4 = Path.of("src/test/resources/released/0bab055/cache.txt");
+
+  /** Release 0.6.0 wrote an identical file. */
   private static final Path RELEASE_0_5 = Path.of("src/test/resources/released/89e8945/cache.txt");
+
   private static final Pattern UNPRINTABLE = Pattern.compile("[^ -~]|\\\\");
   private static final Pattern ESCAPE = Pattern.compile("\\\\x(..)");
 
@@ -61,7 +64,7 @@ class ReleasedCacheTest {
   }
 
   @Test
-  void readsAllEntriesOfRelease05() throws IOException {
+  void readsAllEntriesOfReleases05And06() throws IOException {
     load(RELEASE_0_5);
     application(CLUSTER)
         .run(context -> {
@@ -78,7 +81,7 @@ class ReleasedCacheTest {
   }
 
   @Test
-  void writesTheSameBytesAsRelease05() throws IOException {
+  void writesTheSameBytesAsReleases05And06() throws IOException {
     assertThat(write(CLUSTER, allEntries()))
         .containsExactlyElementsOf(Files.readAllLines(RELEASE_0_5));
   }

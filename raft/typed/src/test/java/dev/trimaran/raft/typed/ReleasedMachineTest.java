@@ -3,9 +3,8 @@ package dev.trimaran.raft.typed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.io.loopback.FreePorts;
+import dev.trimaran.testsupport.Archives;
 import dev.trimaran.testsupport.Await;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
@@ -14,16 +13,13 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Opens the directories of single nodes of releases 0.4.0 and 0.5.0. Each node executed three
+ * Opens the directories of single nodes of every release since 0.4.0. Each node executed three
  * commands. A node whose directory ends in {@code closed} was then closed, which wrote a snapshot.
  * The JVM of the other nodes halted.
  */
@@ -83,10 +79,17 @@ class ReleasedMachineTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0bab055, shelves", "0bab055, closed", "89e8945, shelves", "89e8945, closed"})
+  @CsvSource({
+    "0bab055, shelves",
+    "0bab055, closed",
+    "89e8945, shelves",
+    "89e8945, closed",
+    "2b22e38, shelves",
+    "2b22e38, closed"
+  })
   void recoversTheStateAndAcceptsNewCommands(String release, String name, @TempDir Path directory)
       throws Exception {
-    unpack(release, directory);
+    Archives.unpackReleased(release, directory);
     try (var node = TypedNode.start(Shelves.class, options(directory.resolve(name)))) {
       Map<String, Integer> sorted = node.query(shelves -> Map.copyOf(shelves.sorted));
       List<LocalDate> days = node.query(shelves -> List.copyOf(shelves.days));
@@ -97,9 +100,14 @@ class ReleasedMachineTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"shifts", "shifts-closed"})
-  void anEnumMapStaysSorted(String name, @TempDir Path directory) throws Exception {
-    unpack("89e8945", directory);
+  @CsvSource({
+    "89e8945, shifts",
+    "89e8945, shifts-closed",
+    "2b22e38, shifts",
+    "2b22e38, shifts-closed"
+  })
+  void anEnumMapStaysSorted(String release, String name, @TempDir Path directory) throws Exception {
+    Archives.unpackReleased(release, directory);
     try (var node = TypedNode.start(Shifts.class, options(directory.resolve(name)))) {
       assertThat(node.execute(DayOfWeek.MONDAY))
           .isEqualTo("{MONDAY=1, TUESDAY=1, FRIDAY=2} [FRIDAY, TUESDAY, TUESDAY, MONDAY]");
@@ -111,18 +119,5 @@ class ReleasedMachineTest {
     return NodeOptions.of(1, FOUNDERS, directory)
         .withListenAddress("127.0.0.1:" + FreePorts.pick())
         .withTimeout(Await.TIMEOUT);
-  }
-
-  private static void unpack(String release, Path directory) throws IOException {
-    Path archive = Path.of("src/test/resources/released", release + ".zip");
-    try (var zip = new ZipInputStream(Files.newInputStream(archive))) {
-      for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-        if (entry.isDirectory()) {
-          Files.createDirectories(directory.resolve(entry.getName()));
-        } else {
-          Files.copy(zip, directory.resolve(entry.getName()));
-        }
-      }
-    }
   }
 }
