@@ -53,7 +53,8 @@ class ReleasedPostgresIT {
 
   private static final String RELEASE_0_4 = "0bab055";
   private static final String RELEASE_0_5 = "89e8945";
-  static final List<String> RELEASES = List.of(RELEASE_0_4, RELEASE_0_5);
+  private static final String RELEASE_0_6 = "2b22e38";
+  static final List<String> RELEASES = List.of(RELEASE_0_4, RELEASE_0_5, RELEASE_0_6);
 
   private static final Instant AFTER_ALL_DEADLINES = Instant.parse("2300-01-01T00:00:00Z");
 
