@@ -168,7 +168,16 @@ class CacheOperationsIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"0.4.0, 1", "0.4.0, 256", "0.3.0, 1", "0.3.0, 256", "0.2.0, 1", "0.2.0, 256"})
+  @CsvSource({
+    "0.5.0, 1",
+    "0.5.0, 256",
+    "0.4.0, 1",
+    "0.4.0, 256",
+    "0.3.0, 1",
+    "0.3.0, 256",
+    "0.2.0, 1",
+    "0.2.0, 256"
+  })
   @Tag("older-releases")
   void aRollingUpgradeFromAnOlderReleaseKeepsAllKeys(String release, int vnodes) throws Exception {
     upgradeFrom(release, vnodes);
