@@ -55,6 +55,9 @@ public final class Persistence {
   private boolean skipsUnsupported;
   private boolean isSnapshotRequested;
 
+  /** Set when {@link #close} begins. Timers and callbacks still run, but must start no files. */
+  private boolean isClosed;
+
   /** Whether {@link #saveReplicas} has started the latest snapshot, so that no client awaits it. */
   private boolean isForReplicas;
 
@@ -388,11 +391,11 @@ public final class Persistence {
 
   /**
    * Starts a snapshot of the current state. If the append-only log is enabled, also starts a new
-   * log file. Returns false if a snapshot is already running.
+   * log file. Returns false if a snapshot is already running, or after {@link #close}.
    */
   public boolean snapshot() {
     cancelReplicaSave();
-    if (run.isActive()) {
+    if (isClosed || run.isActive()) {
       return false;
     }
     long now = clock.currentTimeMillis();
@@ -518,6 +521,7 @@ public final class Persistence {
 
   /** Writes, syncs and closes the log. {@code done} may be called on any thread. */
   public void close(Runnable done, Consumer<Throwable> onFailure) {
+    isClosed = true;
     run.abandon("the node is shutting down");
     boolean isSaved = highest > 0 && ((log.isOpen() && hasBase) || !hasChanged());
     log.close(failure -> {

@@ -8,6 +8,7 @@ import dev.trimaran.base.port.Randomness;
 import dev.trimaran.base.port.World;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.node.model.CacheConfig.Durability;
+import dev.trimaran.cache.node.model.SavePoint;
 import dev.trimaran.cache.node.model.SyncPolicy;
 import dev.trimaran.simulation.DiskSettings;
 import dev.trimaran.simulation.SeedRunner;
@@ -23,6 +24,8 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Writes to, saves and kills a cache at random times, on a disk that loses unsynced data. Each
@@ -223,6 +226,38 @@ final class PersistenceSimulationTest {
           test.switching = true;
           test.lives(simulation, always);
         });
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void theTimerCreatesNoFileAfterCloseHasBegun(boolean appendOnly) throws IOException {
+    Simulation simulation = new Simulation(1);
+    World world = simulation.world(NODE);
+    Life life =
+        new Life(world, new Durability(appendOnly, SyncPolicy.EVERYSEC, SavePoint.parse("1 1")));
+    burst(life, simulation.randomness());
+    simulation.run(Duration.ofSeconds(2));
+    List<String> files = world.disk().list("");
+
+    life.persistence.close(() -> {}, life.failures::add);
+    life.persistence.everySecond();
+
+    assertThat(world.disk().list("")).isEqualTo(files);
+  }
+
+  @Test
+  void aScheduledSnapshotDoesNotFollowTheSnapshotThatCloseAbandons() throws IOException {
+    Life life =
+        new Life(
+            new Simulation(1).world(NODE), new Durability(true, SyncPolicy.EVERYSEC, List.of()));
+    List<Boolean> started = new ArrayList<>();
+    life.persistence.whenSaved(() -> started.add(life.persistence.snapshot()));
+    life.persistence.snapshot();
+
+    life.persistence.close(() -> {}, life.failures::add);
+
+    assertThat(started).containsExactly(false);
+    assertThat(life.persistence.isSaving()).isFalse();
   }
 
   @Test
