@@ -54,11 +54,20 @@ public record CallFailure(StatusRuntimeException cause, boolean wasSent) {
     return code() == Status.Code.UNAUTHENTICATED || code() == Status.Code.PERMISSION_DENIED;
   }
 
-  /** Returns whether a retry is pointless because every node would respond in the same way. */
+  /**
+   * Returns whether a write was rejected because the store is full, so that it can succeed once the
+   * store has room. An oversized message has the same status code, but the transport rejects it
+   * without the trailer.
+   */
+  public boolean isStoreFull() {
+    return code() == Status.Code.RESOURCE_EXHAUSTED && reportsNothingWritten();
+  }
+
+  /** Returns whether an immediate retry is pointless because every node would respond alike. */
   public boolean isPermanent() {
     return switch (code()) {
       case NOT_FOUND -> !isNotLeader();
-      // The server returns RESOURCE_EXHAUSTED when a message is too large, not when it is busy.
+      // RESOURCE_EXHAUSTED means an oversized message or a full store, but never a busy server.
       case INVALID_ARGUMENT,
           ALREADY_EXISTS,
           FAILED_PRECONDITION,
@@ -78,10 +87,11 @@ public record CallFailure(StatusRuntimeException cause, boolean wasSent) {
    * unknown.
    */
   public boolean isDefinite() {
-    return !wasSent
-        || isPermanent()
-        || isNotLeader()
-        || trailer(cause, "trimaran-written").equals("none");
+    return !wasSent || isPermanent() || isNotLeader() || reportsNothingWritten();
+  }
+
+  private boolean reportsNothingWritten() {
+    return trailer(cause, "trimaran-written").equals("none");
   }
 
   /** Returns the {@code host:port} of the leader, if the node named one. */

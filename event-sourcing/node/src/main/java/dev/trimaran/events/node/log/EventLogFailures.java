@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Converts failures to gRPC statuses. For a failed append, a trailer tells the client whether the
  * append definitely had no effect.
  */
-final class EventLogFailures {
+public final class EventLogFailures {
 
   /**
    * The trailer that is set to {@code none} if the append definitely had no effect and never will.
@@ -24,7 +24,11 @@ final class EventLogFailures {
 
   private EventLogFailures() {}
 
-  static StatusRuntimeException forAppend(Throwable failure) {
+  /**
+   * Converts the failure of a write. Clients take {@code RESOURCE_EXHAUSTED} with the trailer for a
+   * full store, so a write that is too large must have another status code.
+   */
+  public static StatusRuntimeException forAppend(Throwable failure) {
     Throwable cause = unwrapped(failure);
     StatusRuntimeException status = Failures.of(cause);
     if (cause instanceof RaftException raft && !raft.definite()) {

@@ -9,6 +9,7 @@ import dev.trimaran.events.client.subjects.SubjectKey;
 import dev.trimaran.events.client.subjects.SubjectsGrpc;
 import dev.trimaran.events.node.api.Failures;
 import dev.trimaran.events.node.api.FlowControlledSender;
+import dev.trimaran.events.node.log.EventLogFailures;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
@@ -64,7 +65,7 @@ public final class SubjectsService extends SubjectsGrpc.SubjectsImplBase {
       observer.onNext(ForgetResp.newBuilder().setForgotten(erased).build());
       observer.onCompleted();
     } catch (RuntimeException e) {
-      observer.onError(Failures.of(e));
+      observer.onError(EventLogFailures.forAppend(e));
     }
   }
 

@@ -12,7 +12,7 @@ public final class EventLogException extends RuntimeException implements Request
 
   /** The category of a failure, which determines how the caller can recover. */
   public enum Kind {
-    /** The request had no effect and can be retried later. */
+    /** The request had no effect and can be retried later. The store may be down or full. */
     UNAVAILABLE,
     /**
      * The request may or may not have taken effect. An append can be retried with the same event

@@ -123,7 +123,8 @@ final class RetryingCalls {
   private EventLogException exception(
       Method<?, ?> method, CallOutcome.Failed<?> failed, Duration timeout) {
     StatusRuntimeException cause = failed.last().cause();
-    if (failed.last().isPermanent()) {
+    // A full store is an outage, although it lasts too long for retries within one call.
+    if (failed.last().isPermanent() && !failed.last().isStoreFull()) {
       return new EventLogException(
           failed.last().isDenied() ? Kind.DENIED : Kind.INVALID, text(cause), cause);
     }
