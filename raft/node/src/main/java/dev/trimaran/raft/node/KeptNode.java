@@ -1,5 +1,6 @@
 package dev.trimaran.raft.node;
 
+import dev.trimaran.base.port.Disk;
 import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.node.apply.ReplicatedState;
 import dev.trimaran.raft.node.driver.NodeRuntime;
@@ -15,9 +16,11 @@ final class KeptNode extends RunningNode {
   private final LogReader log;
   private final LogRewriter rewriter;
   private final Configuration initial;
+  private final Disk disk;
 
   KeptNode(NodeRuntime runtime, NodeRuntime.KeptFiles files) {
     super(runtime);
+    disk = runtime.context().world().disk();
     log = new CommittedLog(files.log(), files.reader(), () -> runtime.driver().view().committed());
     rewriter =
         new AppliedRewriter(files.segments(), runtime.applier()::applied, runtime::sealThrough);
@@ -34,8 +37,7 @@ final class KeptNode extends RunningNode {
     ReplicatedState state = new ReplicatedState(new MachineAdapter(other), initial);
     long last = log.lastIndex();
     while (state.index() < last && !shouldStop.getAsBoolean()) {
-      log.read(state.index() + 1, REPLAY_ENTRIES, REPLAY_BYTES).forEach(state::apply);
-      state.batchApplied();
+      state.replay(log.read(state.index() + 1, REPLAY_ENTRIES, REPLAY_BYTES), disk, shouldStop);
     }
   }
 

@@ -1,12 +1,19 @@
 package dev.trimaran.raft.node;
 
+import dev.trimaran.raft.core.model.Entry;
 import dev.trimaran.raft.node.apply.Machine;
 import dev.trimaran.raft.node.snapshot.ChunkSource;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 
 /** Presents an application's state machine to the internal packages. */
 record MachineAdapter(StateMachine machine) implements Machine {
+
+  @Override
+  public int prepare(List<Entry> entries, Runnable retry) {
+    return machine.prepare(entries, retry);
+  }
 
   @Override
   public Object applyInPlace(long index, long term, byte[] entry, int offset) {

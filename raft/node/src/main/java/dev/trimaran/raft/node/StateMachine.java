@@ -1,8 +1,10 @@
 package dev.trimaran.raft.node;
 
+import dev.trimaran.raft.core.model.Entry;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * The application's replicated state machine. {@link #apply} must be deterministic: the same
@@ -41,6 +43,24 @@ public interface StateMachine {
    */
   default Result applyInPlace(long index, long term, byte[] entry, int offset) {
     return apply(index, term, Arrays.copyOfRange(entry, offset, entry.length));
+  }
+
+  /**
+   * Called before committed entries are applied, and returns how many of them to apply as the next
+   * batch. By default, all of them. A machine whose state is on disk overrides this method to load
+   * what the commands need, and to postpone them while it cannot keep up.
+   *
+   * <p>Unlike {@link #apply}, this method may read from disk, but it must not change the replicated
+   * state. It is never called concurrently with {@code apply}, {@link #snapshot} or {@link
+   * #restore}.
+   *
+   * @param entries the next entries, at least one. They include entries that {@code apply} will not
+   *     receive, such as duplicate commands. {@link LogReader#command} returns an entry's command.
+   * @param retry after a result of 0, makes the node call this method again. Any thread may run it.
+   *     The node may also try again earlier.
+   */
+  default int prepare(List<Entry> entries, Runnable retry) {
+    return entries.size();
   }
 
   /** Deserializes a result that was written by {@link Result#encode}. */

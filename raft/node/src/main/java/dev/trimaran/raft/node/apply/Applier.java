@@ -17,7 +17,9 @@ import dev.trimaran.raft.node.requests.Reads;
 import dev.trimaran.raft.node.snapshot.Capture;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Queue;
@@ -88,6 +90,11 @@ public final class Applier implements Poller {
    * loop writes this field.
    */
   private volatile boolean needsWake;
+
+  /** The entries that the state machine has postponed, in log order. */
+  private final Deque<List<Entry>> postponed = new ArrayDeque<>();
+
+  private final Runnable wake = inbox::wake;
 
   private final PriorityQueue<Await> waiting = new PriorityQueue<>();
   private final List<Object> results = new ArrayList<>();
@@ -161,7 +168,7 @@ public final class Applier implements Poller {
 
   /**
    * Fails the reads that have timed out while waiting for entries to be applied, which can happen
-   * when the disk is full. Also retries a postponed snapshot restore. Thread-safe.
+   * when the disk is full. Also retries postponed entries and a postponed restore. Thread-safe.
    */
   public void checkReads() {
     inbox.execute(() -> {
@@ -237,6 +244,7 @@ public final class Applier implements Poller {
     if (applyLock.tryLock()) {
       try {
         needsWake = false;
+        applyPostponed();
         inbox.drain(this::work);
       } finally {
         applyLock.unlock();
@@ -289,6 +297,37 @@ public final class Applier implements Poller {
   }
 
   private void apply(List<Entry> entries) {
+    List<Entry> rest = postponed.isEmpty() ? applyPrepared(entries) : entries;
+    if (!rest.isEmpty()) {
+      postponed.add(List.copyOf(rest));
+    }
+  }
+
+  private void applyPostponed() {
+    while (!postponed.isEmpty()) {
+      List<Entry> rest = applyPrepared(postponed.remove());
+      if (!rest.isEmpty()) {
+        postponed.addFirst(rest);
+        return;
+      }
+    }
+  }
+
+  /** Applies entries until the state machine postpones some, and returns those entries. */
+  private List<Entry> applyPrepared(List<Entry> entries) {
+    List<Entry> rest = entries;
+    while (!rest.isEmpty()) {
+      int count = machine.prepare(rest, wake);
+      if (count == 0) {
+        break;
+      }
+      applyBatch(rest.subList(0, count));
+      rest = rest.subList(count, rest.size());
+    }
+    return rest;
+  }
+
+  private void applyBatch(List<Entry> entries) {
     long session = proposals.session();
     for (Entry entry : entries) {
       Object result = machine.apply(entry);
@@ -361,6 +400,7 @@ public final class Applier implements Poller {
     entriesSinceSnapshot = 0;
     bytesSinceSnapshot = 0;
     applied = machine.index();
+    postponed.clear(); // The snapshot includes them.
     listener.restored(restore.meta());
     serveReads();
   }

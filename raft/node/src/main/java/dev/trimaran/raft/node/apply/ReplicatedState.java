@@ -15,6 +15,11 @@ import dev.trimaran.raft.node.snapshot.Capture;
 import dev.trimaran.raft.node.snapshot.ChunkSource;
 import dev.trimaran.raft.node.snapshot.SnapshotReader;
 import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +56,40 @@ public final class ReplicatedState {
   /** Returns the index of the last applied entry. */
   public long index() {
     return index;
+  }
+
+  /** Returns how many of the entries the state machine can apply as its next batch. */
+  public int prepare(List<Entry> entries, Runnable retry) {
+    int count = machine.prepare(entries, retry);
+    Checks.that(
+        count >= 0 && count <= entries.size(),
+        "prepare must return a number of its entries",
+        count,
+        entries.size());
+    return count;
+  }
+
+  /** Applies entries for a replay, and blocks while the state machine postpones them. */
+  public void replay(List<Entry> entries, Disk disk, BooleanSupplier shouldStop)
+      throws IOException {
+    List<Entry> rest = entries;
+    while (!rest.isEmpty() && !shouldStop.getAsBoolean()) {
+      var retry = new CountDownLatch(1);
+      int count = prepare(rest, retry::countDown);
+      if (count > 0) {
+        rest.subList(0, count).forEach(this::apply);
+        batchApplied();
+        rest = rest.subList(count, rest.size());
+        continue;
+      }
+      disk.beforeBlocking();
+      try {
+        boolean unused = retry.await(1, TimeUnit.SECONDS); // The timeout is for shouldStop.
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new InterruptedIOException("the replay was interrupted");
+      }
+    }
   }
 
   /**

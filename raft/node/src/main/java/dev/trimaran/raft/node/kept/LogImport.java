@@ -56,6 +56,10 @@ public final class LogImport implements Poller, Wal.Listener, SnapshotStore.List
   private final Wal wal;
   private final SnapshotStore snapshots;
   private Stage stage = Stage.ENTRIES;
+
+  /** The entries from the source that the state machine has not accepted yet. */
+  private List<Entry> waiting = List.of();
+
   private long appended;
   private long persisted;
   private long term;
@@ -144,14 +148,20 @@ public final class LogImport implements Poller, Wal.Listener, SnapshotStore.List
         if (appended - persisted >= MAX_PENDING_BATCHES) {
           return false;
         }
-        List<Entry> entries = source.next().stream().map(LogImport::withoutConfiguration).toList();
-        if (entries.isEmpty()) {
+        if (waiting.isEmpty()) {
+          waiting = source.next().stream().map(LogImport::withoutConfiguration).toList();
+        }
+        if (waiting.isEmpty()) {
           stage = Stage.END;
           wal.append(++appended, new HardState(term, null), List.of());
           return false;
         }
-        importBatch(entries);
-        return true;
+        int count = machine.prepare(waiting, inbox::wake);
+        if (count > 0) {
+          importBatch(waiting.subList(0, count));
+          waiting = waiting.subList(count, waiting.size());
+        }
+        return count > 0;
       }
       case END -> {
         if (persisted == appended) {

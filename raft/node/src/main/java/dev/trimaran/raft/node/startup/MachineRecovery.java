@@ -1,6 +1,7 @@
 package dev.trimaran.raft.node.startup;
 
 import dev.trimaran.base.port.Disk;
+import dev.trimaran.base.port.World;
 import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.Entry;
 import dev.trimaran.raft.core.model.SnapshotMeta;
@@ -13,6 +14,7 @@ import dev.trimaran.raft.node.snapshot.SnapshotStore;
 import dev.trimaran.raft.node.wal.KeptLog;
 import dev.trimaran.raft.node.wal.KeptLogReader;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 
 /** Restores the state machine from the latest snapshot when a node starts. */
@@ -25,6 +27,8 @@ public final class MachineRecovery {
    */
   public record Recovered(ReplicatedState state, boolean replayed) {}
 
+  private static final Duration PROGRESS_PERIOD = Duration.ofSeconds(5);
+
   private MachineRecovery() {}
 
   /**
@@ -33,8 +37,9 @@ public final class MachineRecovery {
    *
    * @throws DamagedFileException if the log is damaged. The state machine is then still empty.
    */
-  static Recovered machine(StoredState stored, NodeSettings config, Disk disk, Machine machine)
+  static Recovered machine(StoredState stored, NodeSettings config, World world, Machine machine)
       throws IOException {
+    Disk disk = world.disk();
     Configuration initial = Configuration.of(config.voters());
     ReplicatedState restored = new ReplicatedState(machine, initial);
     SnapshotStore.Stored snapshot = stored.snapshot();
@@ -67,7 +72,7 @@ public final class MachineRecovery {
       ReplicatedState fresh = new ReplicatedState(machine, initial);
       KeptLogReader reader = new KeptLogReader(disk, config.identity(), kept);
       try {
-        replay(fresh, snapshot.meta(), reader);
+        replay(fresh, snapshot.meta(), reader, world);
       } catch (DamagedFileException damage) {
         throw damagedWhileLoading(damage, disk);
       } finally {
@@ -84,14 +89,19 @@ public final class MachineRecovery {
         damage);
   }
 
-  private static void replay(ReplicatedState machine, SnapshotMeta until, KeptLogReader reader)
+  private static void replay(
+      ReplicatedState machine, SnapshotMeta until, KeptLogReader reader, World world)
       throws IOException {
+    long reportedNanos = world.clock().nanoTime();
     while (machine.index() < until.index()) {
       List<Entry> entries =
           reader.read(
               machine.index() + 1, until.index(), StoredState.PAGE_ENTRIES, StoredState.PAGE_BYTES);
-      entries.forEach(machine::apply);
-      machine.batchApplied();
+      machine.replay(entries, world.disk(), () -> false);
+      if (world.clock().nanoTime() - reportedNanos >= PROGRESS_PERIOD.toNanos()) {
+        reportedNanos = world.clock().nanoTime();
+        reader.logger().info("replayed {} of {} entries", machine.index(), until.index());
+      }
     }
   }
 }

@@ -78,7 +78,7 @@ public final class SelfRepair {
       stored.requireReplaceableTail(world, config);
       MachineRecovery.Recovered recovered;
       try {
-        recovered = MachineRecovery.machine(stored, config, disk, machine);
+        recovered = MachineRecovery.machine(stored, config, world, machine);
       } catch (DamagedFileException damage) {
         discard(damage, cuts);
         continue;
