@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -111,12 +110,20 @@ record EventBrowser(StreamRoutes streams) {
     return new Batch(items, page.end() ? -1 : page.next());
   }
 
+  private interface Description {
+    Object of(RecordedEvent event) throws IOException;
+  }
+
   private static Map<String, Object> page(
-      Batch batch, Predicate<RecordedEvent> filter, Function<RecordedEvent, Object> describe) {
+      Batch batch, Predicate<RecordedEvent> filter, Description describe) throws IOException {
     List<Item> matches = batch.items().stream().filter(item -> filter.test(item.event())).toList();
     long next = matches.size() > PAGE_ITEMS ? matches.get(PAGE_ITEMS).cursor() : batch.next();
     Map<String, Object> page = new HashMap<>();
-    page.put("items", matches.stream().limit(PAGE_ITEMS).map(Item::event).map(describe).toList());
+    List<Object> items = new ArrayList<>();
+    for (Item item : matches.subList(0, Math.min(PAGE_ITEMS, matches.size()))) {
+      items.add(describe.of(item.event()));
+    }
+    page.put("items", items);
     page.put("next", next < 0 ? "" : Long.toString(next));
     return page;
   }
@@ -141,7 +148,7 @@ record EventBrowser(StreamRoutes streams) {
         "metadata", ByteText.value(event.event().metadata(), maxBytes));
   }
 
-  private static Object describe(EventReader reader, String stream) {
+  private static Object describe(EventReader reader, String stream) throws IOException {
     StreamState state = reader.state(stream);
     StreamMetadata limits = reader.metadata(stream);
     boolean isLive = state.kind() == StreamState.Kind.LIVE;

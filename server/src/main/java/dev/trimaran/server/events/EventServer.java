@@ -145,11 +145,14 @@ public final class EventServer implements AutoCloseable {
             ? null
             : new DecryptingReader(node.reader(), node.links(), node.queries(), vault);
     this.mayHaveKeys = mayHaveKeys(host.members().list());
-    this.checks = withKeyCheck(checks, host.members());
+    this.checks = withOwnChecks(checks, host.members());
     this.probes = new EventProbes(node, NodeChecks.of(host, this.checks).values());
     this.members =
         new MemberDiscovery(
-            node.raft(), new NodeAddress(advertised.host(), advertised.port()), node.tables());
+            node.raft(),
+            new NodeAddress(advertised.host(), advertised.port()),
+            node.tables(),
+            id -> host.members().list().member(id));
     ClientLoops loops = ClientLoops.start();
     EventServices services =
         new EventServices(
@@ -249,9 +252,10 @@ public final class EventServer implements AutoCloseable {
     return vault != null && mayHaveKeys && !vault.isVerified();
   }
 
-  private Map<String, Supplier<String>> withKeyCheck(
+  private Map<String, Supplier<String>> withOwnChecks(
       Map<String, Supplier<String>> others, Membership membership) {
     Map<String, Supplier<String>> all = new LinkedHashMap<>(others);
+    all.put("event_table", node::problem);
     if (vault != null) {
       all.put(
           "master_key", () -> awaitsKeyCheck() ? "the master key has not been checked yet" : "");

@@ -54,6 +54,10 @@ public final class EventProbes {
       return CompletableFuture.completedFuture(
           HttpReply.text(FAILURE_STATUS, "the node is shutting down\n"));
     }
+    String problem = node.problem();
+    if (!problem.isEmpty()) {
+      return CompletableFuture.completedFuture(HttpReply.text(FAILURE_STATUS, problem + "\n"));
+    }
     return node.raft()
         .readIndex()
         .orTimeout(READ_TIMEOUT_MS, TimeUnit.MILLISECONDS)

@@ -5,9 +5,11 @@ import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.base.port.World;
 import dev.trimaran.events.core.model.PlantedBug;
 import dev.trimaran.events.core.state.EventState;
+import dev.trimaran.events.core.stream.RowKeys;
 import dev.trimaran.events.core.stream.SipHash;
 import dev.trimaran.events.node.cluster.VersionNegotiation;
 import dev.trimaran.events.node.machine.EventMachine;
+import dev.trimaran.events.node.machine.MachineContext;
 import dev.trimaran.events.node.machine.NameKey;
 import dev.trimaran.events.node.memory.TableMemory;
 import dev.trimaran.events.node.model.EventReader;
@@ -16,11 +18,13 @@ import dev.trimaran.events.node.model.Heads;
 import dev.trimaran.events.node.model.LinkReader;
 import dev.trimaran.events.node.model.QueryReader;
 import dev.trimaran.events.node.read.LogEventReader;
-import dev.trimaran.events.node.repair.IndexRepair;
+import dev.trimaran.events.node.repair.Repairs;
 import dev.trimaran.events.node.scavenge.ScavengeHistory;
 import dev.trimaran.events.node.scavenge.ScavengeRuns;
 import dev.trimaran.events.node.scavenge.Scavenger;
 import dev.trimaran.events.node.storage.EventIndex;
+import dev.trimaran.events.node.table.ScrubbedTable;
+import dev.trimaran.events.node.table.TableContext;
 import dev.trimaran.events.node.write.Admission;
 import dev.trimaran.events.node.write.LogWriter;
 import dev.trimaran.raft.node.EntrySource;
@@ -28,9 +32,16 @@ import dev.trimaran.raft.node.RaftGroups;
 import dev.trimaran.raft.node.RaftNode;
 import dev.trimaran.raft.node.shared.Subdirectory;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The event store on one node. It consists of a Raft group whose log is never compacted, and a
@@ -42,7 +53,10 @@ import java.util.function.Supplier;
  */
 public final class EventNode implements AutoCloseable {
 
+  private static final Logger LOG = LoggerFactory.getLogger(EventNode.class);
+
   private static final String DIRECTORY = "events";
+  private static final Duration CHECKPOINT_TIMEOUT = Duration.ofSeconds(3);
 
   private final RaftNode raft;
   private final EventMachine machine;
@@ -50,7 +64,7 @@ public final class EventNode implements AutoCloseable {
   private final EventWriter writer;
   private final LogEventReader reader;
   private final ScavengeRuns scavenging;
-  private final MemoryAccount memory;
+  private final TableMemory tables;
 
   private EventNode(
       RaftNode raft, EventMachine machine, EventIndex index, EventNodeContext context) {
@@ -58,16 +72,49 @@ public final class EventNode implements AutoCloseable {
     this.machine = machine;
     this.index = index;
     this.writer = context.writer;
-    this.memory = context.memory;
+    this.tables = context.tables;
     this.reader =
         new LogEventReader(index, machine, raft.log(), context.world.clock()::currentTimeMillis);
-    this.scavenging =
-        new ScavengeRuns(
-            context.scavenger, machine::scavenge, machine, context.writer, context.world);
+    this.scavenging = new ScavengeRuns(context.scavenger, machine, context.writer, context.world);
   }
 
   private record EventNodeContext(
-      World world, EventWriter writer, Scavenger scavenger, MemoryAccount memory) {}
+      World world, EventWriter writer, Scavenger scavenger, TableMemory tables) {}
+
+  /** The state machine and its files. */
+  private record Storage(MachineContext context, EventIndex index, EventMachine machine) {
+
+    static Storage open(
+        World world,
+        EventNodeConfig config,
+        TableMemory tables,
+        Set<PlantedBug> bugs,
+        Consumer<IOException> onFailure)
+        throws IOException {
+      MemoryAccount memory = tables.account();
+      SipHash hash = NameKey.of(world.disk(), config.hash(), onFailure);
+      var keys = new RowKeys(hash, config.index().segmentEvents());
+      var index = new EventIndex(world, config.index(), secret(hash), memory, onFailure);
+      var table =
+          new TableContext(
+              world,
+              memory,
+              index.caches().blocks(),
+              config.index().bufferBytes(memory),
+              bugs,
+              onFailure);
+      var context =
+          new MachineContext(
+              () -> new EventState(keys, config.limits().deduplicationEvents(), bugs), table);
+      return new Storage(context, index, new EventMachine(context, index, tables));
+    }
+
+    void close() {
+      machine.onStopped();
+      machine.table().close();
+      index.close();
+    }
+  }
 
   /**
    * Starts the node from its state on disk, with a memory account of its own.
@@ -96,31 +143,17 @@ public final class EventNode implements AutoCloseable {
       throws IOException {
     CompletableFuture<IOException> storageFailure = new CompletableFuture<>();
     var environment = indexEnvironment(world);
-    SipHash hash = NameKey.of(environment.disk(), config.hash(), storageFailure::complete);
-    Supplier<EventState> emptyState =
-        () -> new EventState(hash, config.limits().deduplicationEvents(), bugs);
     TableMemory tables = new TableMemory(memory);
-    EventIndex index =
-        new EventIndex(environment, config.index(), secret(hash), tables, storageFailure::complete);
-    EventMachine machine = new EventMachine(emptyState, index, tables);
-    RaftNode raft;
-    try {
-      raft = groups.start(config.raft(), machine);
-    } catch (IOException | RuntimeException e) {
-      index.close();
-      throw e;
-    }
-    raft.stopped()
-        .whenComplete((result, failure) -> {
-          machine.onStopped();
-          index.close();
-        });
+    Storage storage = Storage.open(environment, config, tables, bugs, storageFailure::complete);
+    EventMachine machine = storage.machine;
+    EventIndex index = storage.index;
+    RaftNode raft = startRaft(groups, config, storage);
     // A failed fsync cannot safely be retried, so such a failure stops the node.
     storageFailure.thenAccept(raft::fail);
-    IndexRepair.start(raft, index, emptyState);
+    raft.healing().include(new ScrubbedTable(machine::table, environment.disk()));
     raft.healing().include(index.scrubbedFiles());
     VersionNegotiation versions = VersionNegotiation.start(raft, world, machine::commandVersion);
-    var admission = new Admission(tables, command -> machine.growth(command, index::hasOpenTerm));
+    var admission = new Admission(tables, machine);
     EventWriter writer =
         new LogWriter(raft, config.limits(), versions::version, versions::require, admission);
     Scavenger scavenger;
@@ -129,7 +162,7 @@ public final class EventNode implements AutoCloseable {
           Scavenger.start(
               new Scavenger.ScavengerContext(
                   environment,
-                  machine::scavenge,
+                  machine,
                   index,
                   raft.rewriter(),
                   raft.log(),
@@ -152,7 +185,33 @@ public final class EventNode implements AutoCloseable {
           scavenger.stop();
         });
     return new EventNode(
-        raft, machine, index, new EventNodeContext(world, writer, scavenger, memory));
+        raft, machine, index, new EventNodeContext(world, writer, scavenger, tables));
+  }
+
+  private static RaftNode startRaft(RaftGroups groups, EventNodeConfig config, Storage storage)
+      throws IOException {
+    RaftNode raft;
+    try {
+      raft = groups.start(config.raft(), storage.machine);
+    } catch (UncheckedIOException e) {
+      storage.close();
+      throw new IOException(
+          "cannot rebuild the event store's table and index from its log: "
+              + e.getCause().getMessage(),
+          e);
+    } catch (IOException | RuntimeException e) {
+      storage.close();
+      throw e;
+    }
+    storage.machine.onStarted();
+    var repairs = new Repairs(raft, storage.machine, storage.index, storage.context);
+    raft.stopped()
+        .whenComplete((result, failure) -> {
+          storage.machine.onStopped();
+          repairs.stop();
+          storage.close();
+        });
+    return raft;
   }
 
   /**
@@ -183,34 +242,27 @@ public final class EventNode implements AutoCloseable {
   public static CompletableFuture<Long> importLog(
       World world, EventNodeConfig config, EntrySource source) throws IOException {
     CompletableFuture<Long> done = new CompletableFuture<>();
-    SipHash hash =
-        NameKey.of(indexEnvironment(world).disk(), config.hash(), done::completeExceptionally);
-    EventIndex index =
-        new EventIndex(
+    Storage storage =
+        Storage.open(
             indexEnvironment(world),
-            config.index(),
-            secret(hash),
+            config,
             TableMemory.standalone(),
+            Set.of(),
             done::completeExceptionally);
-    EventMachine machine =
-        new EventMachine(
-            () -> new EventState(hash, config.limits().deduplicationEvents(), Set.of()),
-            index,
-            index.tables());
     try {
-      RaftGroups.importLog(world, config.raft(), machine, source)
+      RaftGroups.importLog(world, config.raft(), storage.machine, source)
           .whenComplete((result, failure) -> {
             if (failure == null) {
-              done.complete(index.view().next());
+              done.complete(storage.index.view().next());
             } else {
               done.completeExceptionally(failure);
             }
           });
     } catch (IOException | RuntimeException e) {
-      index.close();
+      storage.close();
       throw e;
     }
-    return done.whenComplete((result, failure) -> index.close());
+    return done.whenComplete((result, failure) -> storage.close());
   }
 
   /** Returns the writer, which is thread-safe. */
@@ -256,12 +308,19 @@ public final class EventNode implements AutoCloseable {
 
   /** Returns the memory account of the node. */
   public MemoryAccount memory() {
-    return memory;
+    return tables.account();
   }
 
-  /** Returns the limit for the tables, which the key store shares. */
+  /** Returns the limit for the data in memory, which the key store needs. */
   public TableMemory tables() {
-    return index.tables();
+    return tables;
+  }
+
+  /** Returns why this node cannot serve clients although it is running, or an empty string. */
+  public String problem() {
+    return machine.table().isDamaged()
+        ? "this node is rebuilding its damaged table of streams"
+        : "";
   }
 
   /** Returns the Raft node. */
@@ -270,12 +329,21 @@ public final class EventNode implements AutoCloseable {
   }
 
   /**
-   * Shuts down gracefully. Reads in progress fail, and so do calls that are waiting for new events.
-   * This method must not be called from one of the node's own threads.
+   * Takes a checkpoint, so that the next start has no entries to replay, and shuts down gracefully.
+   * Reads in progress fail, and so do calls that are waiting for new events. This method must not
+   * be called from one of the node's own threads.
    */
   @Override
   public void close() {
+    try {
+      raft.takeSnapshot().get(CHECKPOINT_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (ExecutionException | TimeoutException e) {
+      LOG.debug("stopping without a new checkpoint", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
     raft.close();
+    machine.table().close();
     index.close();
   }
 }

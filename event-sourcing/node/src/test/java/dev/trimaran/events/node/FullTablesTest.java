@@ -13,24 +13,28 @@ import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.EventCommand;
 import dev.trimaran.events.core.model.EventId;
 import dev.trimaran.events.core.model.ExpectedRevision;
+import dev.trimaran.events.core.model.Growth;
 import dev.trimaran.events.core.model.ImportedEvent;
 import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.ScavengePoint;
 import dev.trimaran.events.core.model.StreamAppend;
 import dev.trimaran.events.node.cluster.MemberDiscovery;
 import dev.trimaran.events.node.cluster.NodeAddress;
+import dev.trimaran.events.node.memory.TableMemory;
 import dev.trimaran.events.node.model.StoreFullException;
 import dev.trimaran.events.node.vault.EncryptingWriter;
 import dev.trimaran.events.node.vault.MasterKeys;
 import dev.trimaran.events.node.vault.Vault;
 import dev.trimaran.raft.node.RaftException;
 import dev.trimaran.raft.node.RaftNodeConfig;
+import dev.trimaran.raft.node.model.ClusterMember;
 import dev.trimaran.testsupport.Await;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -38,7 +42,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests an event store whose tables have reached their memory limit. */
+/** Tests an event store with a member that runs release 0.6.0, and so has its tables in memory. */
 @Tag("slow")
 class FullTablesTest {
 
@@ -46,6 +50,7 @@ class FullTablesTest {
   private static final byte[] DATA = "{}".getBytes(UTF_8);
 
   private static final NodeId ONE = new NodeId(1);
+  private static final NodeId TWO = new NodeId(2);
 
   @TempDir private Path directory;
   private long ids;
@@ -67,6 +72,7 @@ class FullTablesTest {
   private NodeOnFiles start(long share) throws IOException {
     NodeOnFiles running = start(ONE, NodeOnFiles.addresses(ONE), share);
     running.node().raft().readIndex().join();
+    running.node().tables().onSilence(TWO, "n2", true);
     return running;
   }
 
@@ -89,8 +95,11 @@ class FullTablesTest {
 
   /** Creates streams with this prefix until the memory available to them is exhausted. */
   private void fill(EventNode node, String prefix) {
-    for (int count = 1 << 13; count > 0; count /= 2) {
-      node.writer().write(newStreams(prefix, count)).exceptionally(failure -> null).join();
+    for (int count = 1 << 11; count > 0; count /= 2) {
+      while (node.writer().write(newStreams(prefix, count)).exceptionally(failure -> null).join()
+          != null) {
+        assertThat(node.heads().streamCount()).isLessThan(100_000);
+      }
     }
     assertFull(node, newStreams(prefix, 1));
   }
@@ -98,7 +107,7 @@ class FullTablesTest {
   private static void assertFull(EventNode node, EventCommand command) {
     assertThatThrownBy(node.writer().write(command)::join)
         .hasCauseInstanceOf(StoreFullException.class)
-        .hasMessageContainingAll("event_data", "larger heap");
+        .hasMessageContainingAll("event_data on n2", "upgrade that member");
   }
 
   @Test
@@ -119,10 +128,6 @@ class FullTablesTest {
       assertFull(
           node,
           new EventCommand.Import(0, List.of(new ImportedEvent("absent", 3, 0, event("t", DATA)))));
-      assertFull(
-          node,
-          append(
-              "a", event("$" + "x".repeat(60_000), DATA), event("$" + "y".repeat(60_000), DATA)));
       assertThat(node.reader().nextPosition()).isEqualTo(next);
 
       write(node, append("a", event("t", DATA)));
@@ -157,49 +162,64 @@ class FullTablesTest {
           .toList()
           .forEach(CompletableFuture::join);
 
-      assertThat(node.heads().streamCount()).isGreaterThan(500);
-      assertThat(node.tables().report().roomBytes()).isGreaterThan(-1000);
+      assertThat(node.heads().streamCount()).isBetween(500L, SHARE / 2L / 52);
     }
   }
 
   @Test
-  void startsWithLessMemoryAndGrowsItsTablesAgainWithMoreMemory() throws IOException {
-    long bytes;
+  void theLimitSurvivesARestartAndEndsWithTheUpgrade() throws IOException {
     try (NodeOnFiles running = start(SHARE)) {
       write(running.node(), append("a", event("t", DATA, "k:1")));
       fill(running.node(), "s-");
-      bytes = running.node().tables().tableBytes();
-      running.node().raft().takeSnapshot().join();
     }
-    try (NodeOnFiles running = start(SHARE / 4)) {
-      assertThat(running.node().tables().tableBytes()).isEqualTo(bytes);
-      assertFull(running.node(), newStreams("s-", 1));
-      write(running.node(), append("a", event("t", DATA)));
-      write(running.node(), append("$$a", event("$metadata", DATA)));
-    }
-    try (NodeOnFiles running = start(2 * SHARE)) {
-      write(running.node(), newStreams("s-", 1000));
+    try (NodeOnFiles running = start(SHARE)) {
+      EventNode node = running.node();
+      assertFull(node, newStreams("s-", 1));
+      write(node, append("$$a", event("$metadata", DATA)));
+      node.tables().onReport(TWO, "n2", node.tables().report());
+      write(node, newStreams("s-", 1000));
+      node.tables().onSilence(TWO, "n2", true); // The member list may lag.
+      write(node, newStreams("s-", 1000));
     }
   }
 
   @Test
-  void theMemberWithTheLeastMemorySetsTheTableLimit() throws IOException {
-    NodeId two = new NodeId(2);
-    var members = NodeOnFiles.addresses(ONE, two);
+  void theLastReportOfASilentMemberStillBinds() throws IOException {
+    try (NodeOnFiles running = start(32 << 20)) {
+      EventNode node = running.node();
+      node.tables().onReport(TWO, "n2", new TableMemory.Report(SHARE, 10_000, false, true));
+      node.tables().onSilence(TWO, "n2", true);
+      write(node, newStreams("s-", 100));
+      assertFull(node, newStreams("s-", 100));
+      node.tables().retainMembers(ONE::equals);
+      write(node, newStreams("s-", 100));
+    }
+  }
+
+  @Test
+  void theMemberWithTheLeastMemoryLimitsKeysButNotStreams() throws IOException {
+    var members = NodeOnFiles.addresses(ONE, TWO);
     var address = new NodeAddress("127.0.0.1", 1);
     try (NodeOnFiles large = start(ONE, members, 32 << 20);
-        NodeOnFiles small = start(two, members, SHARE)) {
-      var first = new MemberDiscovery(large.node().raft(), address, large.node().tables());
-      var second = new MemberDiscovery(small.node().raft(), address, small.node().tables());
+        NodeOnFiles small = start(TWO, members, SHARE)) {
+      var first =
+          new MemberDiscovery(
+              large.node().raft(),
+              address,
+              large.node().tables(),
+              id -> Optional.of(ClusterMember.founder(id, "n2", List.of())));
+      var second =
+          new MemberDiscovery(
+              small.node().raft(), address, small.node().tables(), id -> Optional.empty());
       try (first;
           second) {
-        Await.until(
-            "the report has arrived", () -> large.node().tables().maxGrowthBytes() < 4 << 20);
+        Await.that("the report has arrived")
+            .untilAsserted(() ->
+                assertThatThrownBy(() ->
+                        large.node().tables().admit(new Growth(SHARE, 0, 0), true).finish(false))
+                    .hasMessageContainingAll("event_data on n2", "larger heap"));
         Await.until("there is a leader", () -> large.node().raft().view().leader() != null);
-
-        assertThatThrownBy(large.node().writer().write(newStreams("s-", 10_000))::join)
-            .hasMessageContaining("event_data on " + two);
-        write(large.node(), newStreams("s-", 100));
+        write(large.node(), newStreams("s-", 10_000));
       }
     }
   }
@@ -216,7 +236,8 @@ class FullTablesTest {
                 running.node().tables())) {
       var writer = new EncryptingWriter(running.node().writer(), vault, running.node().reader());
       writer.write(about("anna")).join();
-      fill(running.node(), "s-");
+      running.node().tables().retainMembers(ONE::equals);
+      running.node().tables().newReservation().set(SHARE / 2);
 
       assertThatThrownBy(writer.write(about("bert"))::join)
           .hasCauseInstanceOf(StoreFullException.class);
@@ -247,11 +268,11 @@ class FullTablesTest {
   }
 
   @Test
-  void aNodeFarAboveItsMemoryLimitRejectsAppendsButAcceptsDeletions() throws IOException {
+  void aMemberFarAboveItsLimitStopsAppendsButNotDeletions() throws IOException {
     try (NodeOnFiles running = start(SHARE)) {
       EventNode node = running.node();
       write(node, append("a", event("t", DATA)));
-      node.tables().newGauge().set(node.memory().plan().workBytes(), 0);
+      node.tables().onReport(TWO, "n2", new TableMemory.Report(SHARE, -8 << 20, true, true));
 
       assertFull(node, append("a", event("t", DATA)));
       write(node, new EventCommand.Tombstone(0, "a", ExpectedRevision.ANY, new EventId(2, 1)));

@@ -42,7 +42,7 @@ class IndexRepairTest {
   private static EventNodeConfig config(NodeId id) {
     EventNodeConfig defaults = EventNodeConfig.of(RaftNodeConfig.of(id, 9, Set.of(id)));
     // Without a cache each read goes to the files.
-    var index = new IndexConfig(9, SEGMENT_EVENTS, 0, 4, 0, Hashes::stream);
+    var index = new IndexConfig(9, SEGMENT_EVENTS, 0, 4, 0, Hashes::stream, 8192);
     return new EventNodeConfig(defaults.raft(), defaults.limits(), defaults.hash(), index);
   }
 

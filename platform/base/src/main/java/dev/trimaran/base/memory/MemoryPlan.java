@@ -65,7 +65,7 @@ public record MemoryPlan(
     return switch (purpose) {
       case KV_DATA -> kvBytes;
       case CACHE_DATA -> cacheBytes;
-      case EVENT_DATA -> eventBytes;
+      case EVENT_DATA, EVENT_BUFFERS -> eventBytes;
       default -> throw new IllegalArgumentException(purpose + " is not stored data");
     };
   }

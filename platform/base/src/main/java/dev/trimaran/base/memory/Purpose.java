@@ -8,8 +8,13 @@ public enum Purpose {
   KV_DATA(Kind.DATA),
   /** The cache's entries. */
   CACHE_DATA(Kind.DATA),
-  /** The event store's tables of streams, tags, encryption keys and groups. */
+  /** The event store's encryption keys and groups. */
   EVENT_DATA(Kind.DATA),
+  /**
+   * Recent event IDs, and the changed rows and index segments that have no file yet. They use the
+   * share of {@link #EVENT_DATA}, but bound themselves, and never cause a rejection.
+   */
+  EVENT_BUFFERS(Kind.DATA),
 
   /** Raft's recent log entries and received frames. */
   RAFT(Kind.WORK),

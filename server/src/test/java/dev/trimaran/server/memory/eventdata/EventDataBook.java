@@ -29,12 +29,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.IntFunction;
 
 /** The event store's tables, index and encryption keys. Another book lists the operations. */
 public final class EventDataBook implements RecipeBook {
 
-  static final int BATCH = 2500;
+  private static final int BATCH = 2500;
 
   private static final int STREAMS = 85_000;
 
@@ -87,8 +86,8 @@ public final class EventDataBook implements RecipeBook {
             .withClients(64),
         Recipe.of("queries and conditions with the most terms", client -> query(), READ, APPEND)
             .withClients(64),
-        Recipe.of("more tags than fit", client -> appendNames(1000, 64, 1), APPEND).withClients(8),
-        Recipe.of("more long names than fit", client -> appendNames(40, 1, 60_000), APPEND),
+        Recipe.of("many new tags", client -> appendNames(1000, 64, 1), APPEND).withClients(8),
+        Recipe.of("long new tags", client -> appendNames(40, 1, 60_000), APPEND),
         Recipe.of(
             "stream metadata with many JSON values",
             client -> tryAppend(write("$$data-json").addEvents(event().setData(manyValues()))),
@@ -172,7 +171,6 @@ public final class EventDataBook implements RecipeBook {
     assertThat(log().appendEvents(append.build()).hasConditionFailed()).isTrue();
   }
 
-  /** The append exceeds the free space in the tables, so it changes nothing. */
   private void appendNames(int events, int tags, int length) {
     var write = write("data-names");
     for (int i = 0; i < events; i++) {
@@ -230,16 +228,15 @@ public final class EventDataBook implements RecipeBook {
   @Override
   public void fill() {
     for (int first = 0; first < EVENTS; first += BATCH) {
-      append(first, number -> "fill-" + number % STREAMS, number -> List.of());
+      append(first);
     }
   }
 
   /** Appends one event for each number in a batch. */
-  void append(int first, IntFunction<String> stream, IntFunction<List<String>> tags) {
+  private void append(int first) {
     var request = AppendEventsRequest.newBuilder();
     for (int number = first; number < first + BATCH; number++) {
-      request.addWrites(
-          write(stream.apply(number)).addEvents(event().addAllTags(tags.apply(number))));
+      request.addWrites(write("fill-" + number % STREAMS).addEvents(event()));
     }
     assertThat(log().appendEvents(request.build()).hasWritten()).isTrue();
   }

@@ -301,16 +301,15 @@ public final class Deduplication {
   }
 
   /** Replaces the contents of the table with a snapshot produced by {@link #checkpoint}. */
-  public void restore(ByteBuffer encoded) throws DecodeException {
+  public void restore(Decoder in) throws DecodeException {
     buckets = new int[1];
     count = 0;
-    var in = new Decoder(encoded);
+
     for (int remaining = in.count(26); remaining > 0; remaining--) {
       var id = new EventId(in.i64(), in.i64());
       // Only the low half of the stream key is stored. That half is enough to distinguish two
       // streams that contain the same id.
       add(new StreamKey(0, in.i64()), id, in.varint(), in.varint());
     }
-    in.end();
   }
 }

@@ -1,259 +1,97 @@
 package dev.trimaran.events.core.condition;
 
-import dev.trimaran.base.codec.DecodeException;
-import dev.trimaran.base.codec.Decoder;
-import dev.trimaran.base.codec.Encoder;
-import dev.trimaran.events.core.model.AppendCondition;
-import dev.trimaran.events.core.model.CheckpointPiece;
+import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.EventQuery;
 import dev.trimaran.events.core.model.ProposedEvent;
-import dev.trimaran.events.core.model.StreamNames;
-import dev.trimaran.events.core.model.TextSizes;
-import dev.trimaran.events.core.stream.NameHash;
-import dev.trimaran.events.core.stream.StreamKey;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.function.IntFunction;
+import dev.trimaran.events.core.stream.RowKeys;
+import dev.trimaran.events.core.table.ChangedRows;
+import dev.trimaran.events.core.table.Row;
+import dev.trimaran.events.core.table.RowKey;
+import dev.trimaran.events.core.table.Rows;
 
 /**
- * The in-memory index that evaluates append conditions. A condition rejects an append if an event
- * with given types and tags was recorded after a given log position. The index lists the position
- * of every tagged event under each of its tags and under its type. For untagged events, the index
- * remembers only the position of the latest event of each type.
- *
- * <p>A tagged event uses up to six bytes for each tag and for its type. Each distinct tag or type
- * uses 200 to 400 bytes. Untagged events use no memory per event.
+ * Finds events by their types and tags in the table. A tagged event has a row for each of its tags
+ * and for its type. For untagged events, the table has only the last position of each type in each
+ * span. System events have no rows, because they never match a query.
  */
-public final class TaggedEvents {
+public record TaggedEvents<X extends Exception>(RowKeys keys, Rows<X> rows) {
 
-  /** The maximum length of a tag or type name that is stored verbatim. Longer names are hashed. */
-  private static final int MAX_NAME_LENGTH = 100;
+  /** The result of a search that finds nothing. */
+  public static final long NONE = -1;
 
-  private static final int DIGEST_LENGTH = 33;
+  private static final byte[] NO_VALUE = {};
 
-  /** The memory of a map entry with an empty list, and of its copy in a checkpoint. */
-  private static final int NAME_OVERHEAD_BYTES = 148;
-
-  /** The usual maximum memory of one position in a list. */
-  public static final int POSITION_BYTES = 6;
-
-  private final Map<String, PositionList> tags = new HashMap<>();
-  private final Map<String, PositionList> types = new HashMap<>();
-  private final Map<String, Long> lastOfType = new HashMap<>();
-  private final NameHash hash;
-  private long last = -1;
-  private long heapBytes;
-
-  /**
-   * Creates an empty index.
-   *
-   * @param hash the hash function for names that are too long to store verbatim
-   */
-  public TaggedEvents(NameHash hash) {
-    this.hash = hash;
-  }
-
-  public long heapBytes() {
-    return heapBytes;
-  }
-
-  /** Returns the memory that a tag or type needs in each map that contains it. */
-  public static long nameBytes(String name) {
-    return NAME_OVERHEAD_BYTES
-        + (name.length() <= MAX_NAME_LENGTH
-            ? TextSizes.of(name)
-            : TextSizes.STRING_BYTES + DIGEST_LENGTH);
-  }
-
-  public boolean hasTag(String tag) {
-    return tags.containsKey(key(tag));
-  }
-
-  /**
-   * Returns whether an event of this type, with or without tags, would add no map entry for its
-   * type.
-   */
-  public boolean hasType(String type, boolean isTagged) {
-    return (isTagged ? types : lastOfType).containsKey(key(type));
-  }
-
-  /** Returns the name, or its hash if the name is too long. */
-  private String key(String name) {
-    if (name.length() <= MAX_NAME_LENGTH) {
-      return name;
-    }
-    StreamKey digest = hash.hash(name);
-    return String.format(Locale.ROOT, "\0%016x%016x", digest.high(), digest.low());
-  }
-
-  /**
-   * Adds a newly recorded event. System events are ignored, because they never match a condition.
-   */
-  public void add(String stream, ProposedEvent event, long position) {
-    if (StreamNames.isSystem(stream, event.type())) {
-      return;
-    }
-    last = position;
-    String type = key(event.type());
-    if (lastOfType.put(type, position) == null) {
-      heapBytes += nameBytes(type);
-    }
-    if (event.tags().isEmpty()) {
-      return;
-    }
-    add(types, type, position);
+  /** Adds the rows of a new event that has tags. */
+  public static void addTags(
+      ProposedEvent event, long position, RowKeys keys, ChangedRows changed) {
+    changed.put(new Row(keys.taggedType(event.type(), position), NO_VALUE));
     for (String tag : event.tags()) {
-      add(tags, key(tag), position);
-    }
-  }
-
-  private void add(Map<String, PositionList> lists, String name, long position) {
-    PositionList list = lists.get(name);
-    if (list == null) {
-      list = new PositionList();
-      lists.put(name, list);
-      heapBytes += nameBytes(name);
-    }
-    if (list.last() < position) {
-      long before = list.heapBytes();
-      list.add(position);
-      heapBytes += list.heapBytes() - before;
+      changed.put(new Row(keys.tag(tag, position), NO_VALUE));
     }
   }
 
   /**
-   * Finds an event that violates a condition. If several events violate it, the result is not
-   * necessarily the latest of them.
-   *
-   * @return the event's position, or -1 if no event violates the condition
+   * Returns the position of an event after {@code after} that matches an item, or {@link #NONE}.
+   * For an item with tags, this is the first match. For an item with only types, it is the last.
+   * The item must not be empty.
    */
-  public long violation(AppendCondition condition) {
-    EventQuery query = condition.none();
-    if (query.items().isEmpty()) {
-      return last > condition.after() ? last : -1;
+  public long match(EventQuery.Item item, long after) throws X {
+    if (item.tags().isEmpty()) {
+      long last = skip(item, Long.MAX_VALUE, Direction.BACKWARDS);
+      return last > after ? last : NONE;
     }
-    for (EventQuery.Item item : query.items()) {
-      long found = match(item, condition.after());
-      if (found >= 0) {
-        return found;
-      }
+    long previous = after;
+    long candidate = after == Long.MAX_VALUE ? NONE : after + 1;
+    while (candidate != NONE && candidate != previous) {
+      previous = candidate;
+      candidate = skip(item, candidate, Direction.FORWARDS);
     }
-    return -1;
+    return candidate;
   }
 
-  private long match(EventQuery.Item item, long after) {
-    return item.tags().isEmpty() ? matchTypes(item.types(), after) : matchTags(item, after);
-  }
-
-  private long matchTypes(List<String> wanted, long after) {
-    long found = wanted.isEmpty() ? last : -1;
-    for (String type : wanted) {
-      found = Math.max(found, lastOfType.getOrDefault(key(type), -1L));
-    }
-    return found > after ? found : -1;
-  }
-
-  private long matchTags(EventQuery.Item item, long after) {
-    List<PositionList.Cursor> all = new ArrayList<>();
+  /**
+   * Skips positions that cannot match an item, which must have a type or a tag. Returns the first
+   * position that may match, or {@link #NONE}. For an item with tags, the result is {@code from}
+   * only if that event matches.
+   */
+  public long skip(EventQuery.Item item, long from, Direction direction) throws X {
+    long position = from;
     for (String tag : item.tags()) {
-      PositionList list = tags.get(key(tag));
-      if (list == null || list.last() <= after) {
-        return -1;
+      position = next(keys.tag(tag, position), direction);
+      if (position == NONE) {
+        return NONE;
       }
-      all.add(list.cursor());
     }
-    List<PositionList.Cursor> any = new ArrayList<>();
+    long nearest = item.types().isEmpty() ? position : NONE;
     for (String type : item.types()) {
-      PositionList list = types.get(key(type));
-      if (list != null && list.last() > after) {
-        any.add(list.cursor());
-      }
+      long found =
+          item.tags().isEmpty()
+              ? skipSpans(type, position, direction)
+              : next(keys.taggedType(type, position), direction);
+      nearest = nearer(nearest, found, direction);
     }
-    if (!item.types().isEmpty() && any.isEmpty()) {
-      return -1;
+    return nearest;
+  }
+
+  /** Returns the position that comes first in a direction. Either position may be {@link #NONE}. */
+  public static long nearer(long one, long other, Direction direction) {
+    return direction == Direction.BACKWARDS || one == NONE || other == NONE
+        ? Math.max(one, other)
+        : Math.min(one, other);
+  }
+
+  private long next(RowKey key, Direction direction) throws X {
+    Row row = rows.seek(key, direction);
+    return row == null ? NONE : row.key().number();
+  }
+
+  private long skipSpans(String type, long from, Direction direction) throws X {
+    Row span = rows.seek(keys.type(type, from), direction);
+    if (span == null) {
+      return NONE;
     }
-    return intersect(all, any, after + 1);
-  }
-
-  /**
-   * Returns the first position that occurs in all the lists in {@code all} and in at least one list
-   * in {@code any}. If {@code any} is empty, it is ignored.
-   */
-  private static long intersect(
-      List<PositionList.Cursor> all, List<PositionList.Cursor> any, long from) {
-    long wanted = from;
-    while (wanted != Long.MAX_VALUE) {
-      long furthest = wanted;
-      for (PositionList.Cursor cursor : all) {
-        furthest = Math.max(furthest, cursor.seek(furthest));
-      }
-      if (!any.isEmpty() && furthest != Long.MAX_VALUE) {
-        long nearest = Long.MAX_VALUE;
-        for (PositionList.Cursor cursor : any) {
-          nearest = Math.min(nearest, cursor.seek(furthest));
-        }
-        furthest = nearest;
-      }
-      if (furthest == wanted) {
-        return wanted;
-      }
-      wanted = furthest;
-    }
-    return -1;
-  }
-
-  /** Takes a snapshot of the index. */
-  public CheckpointPiece checkpoint() {
-    List<Map.Entry<String, Long>> latest =
-        lastOfType.entrySet().stream().map(Map.Entry::copyOf).toList();
-    return CheckpointPiece.ofVarint(last + 1)
-        .then(capture(tags))
-        .then(capture(types))
-        .then(CheckpointPiece.ofVarint(latest.size()))
-        .then(new CheckpointPiece(latest.size(), part -> encode(latest.get(part))));
-  }
-
-  private static ByteBuffer encode(Map.Entry<String, Long> latest) {
-    return new Encoder(64).string(latest.getKey()).varint(latest.getValue()).toBuffer();
-  }
-
-  /** Each list has two parts, so that its positions need not be copied. */
-  private static CheckpointPiece capture(Map<String, PositionList> lists) {
-    List<PositionList.FrozenPositions> frozen = new ArrayList<>(lists.size());
-    lists.forEach((name, list) -> frozen.add(list.capture(name)));
-    IntFunction<ByteBuffer> parts =
-        part -> part % 2 == 0 ? frozen.get(part / 2).header() : frozen.get(part / 2).positions();
-    return CheckpointPiece.ofVarint(frozen.size())
-        .then(new CheckpointPiece(2 * frozen.size(), parts));
-  }
-
-  /** Replaces the contents of the index with a snapshot produced by {@link #checkpoint}. */
-  public void restore(ByteBuffer encoded) throws DecodeException {
-    var in = new Decoder(encoded);
-    last = in.varint() - 1;
-    heapBytes = 0;
-    decode(in, tags);
-    decode(in, types);
-    lastOfType.clear();
-    for (int remaining = in.count(2); remaining > 0; remaining--) {
-      String type = key(in.string());
-      lastOfType.put(type, in.varint());
-      heapBytes += nameBytes(type);
-    }
-    in.end();
-  }
-
-  private void decode(Decoder in, Map<String, PositionList> lists) throws DecodeException {
-    lists.clear();
-    for (int remaining = in.count(3); remaining > 0; remaining--) {
-      String name = key(in.string());
-      PositionList list = PositionList.decode(in);
-      lists.put(name, list);
-      heapBytes += nameBytes(name) + list.heapBytes();
-    }
+    return direction == Direction.FORWARDS
+        ? Math.max(from, span.key().number())
+        : Math.min(from, span.position());
   }
 }

@@ -53,8 +53,8 @@ public final class Candidates {
   }
 
   /**
-   * Returns the candidate positions for a revision, with those from the newest index segment first.
-   * There is usually exactly one candidate.
+   * Returns the candidate positions for a revision, in the order in which they were found. There is
+   * usually exactly one candidate.
    */
   public long[] positionsOf(long revision) {
     long position = positions[(int) (revision - low)];

@@ -28,7 +28,7 @@ public final class Hashes {
   }
 
   /** Applies the SplitMix64 finalizer, in which every input bit affects every output bit. */
-  static long mix(long value) {
+  public static long mix(long value) {
     long hash = value;
     hash = (hash ^ (hash >>> 30)) * 0xBF58476D1CE4E5B9L;
     hash = (hash ^ (hash >>> 27)) * 0x94D049BB133111EBL;
@@ -40,7 +40,7 @@ public final class Hashes {
    * word is always detected, because the function that mixes in each word is a bijection. Any other
    * change is missed with a probability of 1 in 2^64.
    */
-  static long checksum(ByteBuffer bytes) {
+  public static long checksum(ByteBuffer bytes) {
     ByteBuffer data = bytes.duplicate().order(ByteOrder.BIG_ENDIAN);
     long hash = mix(data.remaining() + PRIME);
     while (data.remaining() >= Long.BYTES) {

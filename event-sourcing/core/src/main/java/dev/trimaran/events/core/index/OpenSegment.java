@@ -119,7 +119,7 @@ public final class OpenSegment implements Segment<RuntimeException> {
     return termBytes;
   }
 
-  @Override
+  /** Returns an estimate of the memory that the segment uses. */
   public long heapBytes() {
     long columns = entries.heapBytes() + numbers.heapBytes() + streams.heapBytes();
     return columns

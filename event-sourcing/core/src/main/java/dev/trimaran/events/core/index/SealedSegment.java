@@ -7,17 +7,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A full index segment that is stored in a file. The file's table of contents ({@link
- * SegmentDirectory}) is kept in memory, and its blocks are read on demand.
+ * SegmentDirectory}) and its blocks are read on demand.
  *
  * @param <X> the exception thrown when a read fails
  */
-public final class SealedSegment<X extends Exception> implements Segment<X> {
+public record SealedSegment<X extends Exception>(
+    long first, int size, long latestCreated, Blocks<X> blocks) implements Segment<X> {
 
   /** Reads the blocks of the file. */
   public interface Blocks<X extends Exception> {
 
     /** Returns the {@link SegmentDirectory#verify verified} content of a block. */
     ByteBuffer read(SegmentDirectory.Block block) throws X;
+
+    SegmentDirectory directory() throws X;
   }
 
   /**
@@ -26,48 +29,14 @@ public final class SealedSegment<X extends Exception> implements Segment<X> {
    */
   private record Posting(ByteBuffer block, int count, int dataOffset) {}
 
-  private final SegmentDirectory directory;
-  private final Blocks<X> blocks;
-
-  public SealedSegment(SegmentDirectory directory, Blocks<X> blocks) {
-    this.directory = directory;
-    this.blocks = blocks;
-  }
-
-  public SegmentDirectory directory() {
-    return directory;
-  }
-
   @Override
-  public long first() {
-    return directory.first();
-  }
-
-  @Override
-  public int size() {
-    return directory.size();
-  }
-
-  @Override
-  public long latestCreated() {
-    return directory.latestCreated();
-  }
-
-  @Override
-  public int countCreatedBefore(long millis) {
-    return directory.countCreatedBefore(millis);
-  }
-
-  @Override
-  public long heapBytes() {
-    return directory.heapBytes();
+  public int countCreatedBefore(long millis) throws X {
+    return blocks.directory().countCreatedBefore(millis);
   }
 
   @Override
   public void find(long streamHash, Candidates into) throws X {
-    if (!directory.mightContain(streamHash)) {
-      return;
-    }
+    SegmentDirectory directory = blocks.directory();
     int count = directory.blocks(Section.STREAMS);
     int number = directory.firstBlock(Section.STREAMS, streamHash, into.low());
     while (number < count
@@ -205,9 +174,7 @@ public final class SealedSegment<X extends Exception> implements Segment<X> {
 
   private @Nullable Posting posting(IndexTerm term) throws X {
     long termHash = term.hash();
-    if (!directory.mightContain(termHash)) {
-      return null;
-    }
+    SegmentDirectory directory = blocks.directory();
     int blockCount = directory.blocks(Section.TERMS);
     int number = directory.firstBlock(Section.TERMS, termHash, 0);
     while (number < blockCount && !directory.isBeyond(Section.TERMS, number, termHash, 0)) {
@@ -238,7 +205,7 @@ public final class SealedSegment<X extends Exception> implements Segment<X> {
   }
 
   private ByteBuffer read(Section section, int number) throws X {
-    return blocks.read(directory.block(section, number)).duplicate();
+    return blocks.read(blocks.directory().block(section, number)).duplicate();
   }
 
   private static long varint(ByteBuffer block) {

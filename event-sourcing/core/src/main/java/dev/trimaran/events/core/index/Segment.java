@@ -8,7 +8,7 @@ package dev.trimaran.events.core.index;
  */
 public interface Segment<X extends Exception> {
 
-  /** The number of events in a full segment. */
+  /** The maximum number of events in a segment. */
   int MAX_EVENTS = 1 << 16;
 
   /** Returns the position of the first event. */
@@ -22,12 +22,9 @@ public interface Segment<X extends Exception> {
 
   /**
    * Returns a number of events at the start of the segment that were all created before a time. The
-   * result is rounded down to a block of 512 events, and is 0 for a file from before release 0.6.0.
+   * result is rounded down to a block of 512 events.
    */
-  int countCreatedBefore(long millis);
-
-  /** Returns an estimate of the memory that the segment uses. */
-  long heapBytes();
+  int countCreatedBefore(long millis) throws X;
 
   /** Returns the end position, exclusive. */
   default long end() {

@@ -9,10 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The table of contents of an index file, which is kept in memory. It contains a Bloom filter, the
- * location of each block, and the first key in each block (called the block's <em>fence</em>). It
- * uses about 1.5 bytes for each stream and each {@link IndexTerm} that the file covers, plus 0.1
- * bytes per event.
+ * The table of contents of an index file. It contains the location of each block, and the first key
+ * in each block (called the block's <em>fence</em>).
  */
 public final class SegmentDirectory {
 
@@ -43,12 +41,12 @@ public final class SegmentDirectory {
   private static final int BYTES_PER_BLOCK = 44;
 
   private final Head head;
-  private final BloomFilter filter;
+
   private final List<Fences> sections;
 
-  private SegmentDirectory(Head head, BloomFilter filter, List<Fences> sections) {
+  private SegmentDirectory(Head head, List<Fences> sections) {
     this.head = head;
-    this.filter = filter;
+
     this.sections = sections;
   }
 
@@ -94,9 +92,9 @@ public final class SegmentDirectory {
     for (Section unused : Section.values()) {
       sections.add(fences(in));
     }
-    BloomFilter filter = BloomFilter.decode(in);
+
     in.end();
-    return new SegmentDirectory(head, filter, sections);
+    return new SegmentDirectory(head, sections);
   }
 
   /**
@@ -141,8 +139,8 @@ public final class SegmentDirectory {
     return fences(section).blocks.length;
   }
 
-  long heapBytes() {
-    long bytes = OVERHEAD_BYTES + filter.heapBytes();
+  public long heapBytes() {
+    long bytes = OVERHEAD_BYTES;
     for (Fences fences : sections) {
       bytes += (long) fences.blocks.length * BYTES_PER_BLOCK;
     }
@@ -152,16 +150,11 @@ public final class SegmentDirectory {
   int countCreatedBefore(long millis) {
     Fences places = fences(Section.PLACES);
     int blocks = 0;
-    while (blocks < places.blocks.length
-        && places.revisions[blocks] == SegmentWriter.HAS_TIME
-        && places.hashes[blocks] < millis) {
+    while (blocks < places.blocks.length && places.hashes[blocks] < millis) {
+
       blocks++;
     }
     return Math.min(head.size, blocks * SegmentWriter.LOCATIONS_PER_BLOCK);
-  }
-
-  boolean mightContain(long hash) {
-    return filter.mightContain(hash);
   }
 
   /**
@@ -208,7 +201,6 @@ public final class SegmentDirectory {
         out.i64(fences.hashes[i]).i64(fences.revisions[i]);
       }
     }
-    filter.encode(out);
   }
 
   private static Fences fences(Decoder in) throws DecodeException {
@@ -226,19 +218,15 @@ public final class SegmentDirectory {
   static final class Builder {
 
     private final Head head;
-    private final BloomFilter filter;
+
     private final List<Blocks> sections = new ArrayList<>();
 
-    Builder(Head head, BloomFilter filter) {
+    Builder(Head head) {
       this.head = head;
-      this.filter = filter;
+
       for (Section unused : Section.values()) {
         sections.add(new Blocks(new ArrayList<>(), new ArrayList<>()));
       }
-    }
-
-    BloomFilter filter() {
-      return filter;
     }
 
     /** Records the first key of the next block to be written. */
@@ -251,7 +239,7 @@ public final class SegmentDirectory {
     }
 
     SegmentDirectory build() {
-      return new SegmentDirectory(head, filter, sections.stream().map(Blocks::fences).toList());
+      return new SegmentDirectory(head, sections.stream().map(Blocks::fences).toList());
     }
 
     private record Blocks(List<long[]> keys, List<Block> written) {

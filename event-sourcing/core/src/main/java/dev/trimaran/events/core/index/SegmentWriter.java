@@ -26,14 +26,14 @@ import java.util.Map;
  * of 512 events. A term lists the events that have one type, category or tag, and uses the bitmap
  * if there are more than 4,096 such events.
  *
- * <p>The {@link SegmentDirectory directory}, which readers keep in memory, contains the location
- * and first key of each block and a Bloom filter of all hashes. Blocks of locations have no key. In
- * its place they have the latest creation time up to the end of the block, and {@link #HAS_TIME}.
+ * <p>The {@link SegmentDirectory directory} contains the location and first key of each block.
+ * Blocks of locations have no key. In its place they have the latest creation time up to the end of
+ * the block.
  */
 public final class SegmentWriter {
 
   static final long MAGIC = 0x54524d4556494458L; // "TRMEVIDX"
-  static final int VERSION = 1;
+  static final int VERSION = 2;
   static final int HEADER_BYTES = 12;
   static final int FOOTER_BYTES = 32;
 
@@ -46,9 +46,6 @@ public final class SegmentWriter {
   static final int MAX_ARRAY_LENGTH = 4096;
 
   static final int BITMAP_WORDS = Segment.MAX_EVENTS / Long.SIZE;
-
-  /** Marks a block of locations that has a time. Releases before 0.6.0 write 0, and ignore both. */
-  static final long HAS_TIME = 1;
 
   private static final int RUN_HEAD_BYTES = 24;
 
@@ -73,8 +70,7 @@ public final class SegmentWriter {
     this.directory =
         new SegmentDirectory.Builder(
             new SegmentDirectory.Head(
-                identity, segment.first(), segment.size(), last, segment.latestCreated()),
-            BloomFilter.sizedFor(streams + segment.postings().size()));
+                identity, segment.first(), segment.size(), last, segment.latestCreated()));
   }
 
   /** Estimates the size of the file, because a buffer that doubles needs three times as much. */
@@ -110,7 +106,7 @@ public final class SegmentWriter {
     while (from < sorted.length) {
       long hash = segment.streams().hash(sorted[from]);
       int end = endOfStream(from);
-      directory.filter().add(hash);
+
       stream(hash, from, end);
       from = end;
     }
@@ -155,7 +151,7 @@ public final class SegmentWriter {
     for (long at = segment.first(); at < segment.end(); at += LOCATIONS_PER_BLOCK) {
       EventLocations places = segment.locations(at, LOCATIONS_PER_BLOCK);
       int number = (int) (at - segment.first()) / LOCATIONS_PER_BLOCK;
-      directory.begin(Section.PLACES, segment.latestCreatedThrough(number), HAS_TIME);
+      directory.begin(Section.PLACES, segment.latestCreatedThrough(number), 0);
       long entry = places.entry(at);
       block.varint(entry).varint(places.number(at));
       for (long position = at; position < places.end(); position++) {
@@ -175,7 +171,7 @@ public final class SegmentWriter {
     terms.sort(Comparator.comparingLong(Hashed::hash).thenComparing(Hashed::term));
     for (Hashed hashed : terms) {
       long hash = hashed.hash;
-      directory.filter().add(hash);
+
       if (block.size() == 0) {
         directory.begin(Section.TERMS, hash, 0);
       }

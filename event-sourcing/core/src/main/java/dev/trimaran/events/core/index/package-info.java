@@ -4,8 +4,8 @@
  * positions, and positions to log entries. It also maps each <em>term</em> (an event type, category
  * or tag) to the events that have that term.
  *
- * <p>The index is divided into segments of 65,536 events. The newest segment grows in memory, and
- * each full segment is written to an immutable file.
+ * <p>The index is divided into segments of up to 65,536 events. The newest segment grows in memory,
+ * and each full segment is written to an immutable file.
  *
  * <pre>
  *   OpenSegment      receives new events, in memory
@@ -14,7 +14,7 @@
  *   index file
  *       |  is read by
  *       v
- *   SealedSegment    keeps only the file's table of contents (SegmentDirectory) in memory
+ *   SealedSegment    reads the table of contents (SegmentDirectory) and blocks on demand
  * </pre>
  *
  * <p>With 65,536 events per segment, an event's offset within its segment fits in 16 bits. For each

@@ -28,6 +28,11 @@ public record EventQuery(List<Item> items) {
       tags = List.copyOf(tags);
     }
 
+    /** Returns whether the item has no types and no tags, and therefore matches every event. */
+    public boolean isEmpty() {
+      return types.isEmpty() && tags.isEmpty();
+    }
+
     boolean matches(ProposedEvent event) {
       return (types.isEmpty() || types.contains(event.type())) && event.tags().containsAll(tags);
     }

@@ -27,5 +27,14 @@ public enum PlantedBug {
    * A scavenge (the cleanup of deleted events) uses the current state of the streams to decide what
    * to remove. It should use the state that they had when the scavenge started.
    */
-  SCAVENGED_BY_THE_PRESENT
+  SCAVENGED_BY_THE_PRESENT,
+
+  /** A change of a stream discards what earlier scavenges have selected from it. */
+  EARLIER_SCAVENGES_FORGOTTEN,
+
+  /** A merge of the table's runs keeps the older of two rows with the same key. */
+  MERGE_KEEPS_OLDER_ROW,
+
+  /** A block of the table that cannot be read is treated as having no rows. */
+  DAMAGE_READ_AS_ABSENT
 }

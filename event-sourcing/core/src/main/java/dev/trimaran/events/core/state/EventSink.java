@@ -1,6 +1,6 @@
 package dev.trimaran.events.core.state;
 
-import dev.trimaran.events.core.model.ProposedEvent;
+import dev.trimaran.events.core.model.RecordedEvent;
 
 /** Receives each event that a command records, in order. */
 @FunctionalInterface
@@ -9,10 +9,9 @@ public interface EventSink {
   /**
    * Receives an event.
    *
-   * @param position the position in {@code $all}
    * @param number the event's number within its command, starting at 0
    * @param event the event; its data and metadata are omitted unless it belongs to a metadata
    *     stream
    */
-  void recorded(long position, int number, String stream, long revision, ProposedEvent event);
+  void recorded(int number, RecordedEvent event);
 }

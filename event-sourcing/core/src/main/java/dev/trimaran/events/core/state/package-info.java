@@ -10,11 +10,11 @@
  * <ol>
  *   <li>Is the append new? A client retries an append when the response is lost. {@code
  *       Deduplication} recognizes a retry by its event ids.
- *   <li>Is each stream in the state that the append expects? {@code StreamHeads} holds the actual
- *       state of every stream.
+ *   <li>Is each stream in the state that the append expects? Each stream has its actual state in a
+ *       {@code StreamRow}.
  *   <li>Does the append's condition hold? A condition (a dynamic consistency boundary) requires
  *       that no event with certain types and tags exists after a given position. {@code
- *       TaggedEvents} indexes the positions of events by type and tag.
+ *       TaggedEvents} finds the positions of events by type and tag.
  * </ol>
  *
  * <p>The first check that fails determines the result:

@@ -1,6 +1,6 @@
 package dev.trimaran.events.core.stream;
 
-/** Hashes a stream name to a 128-bit key, which identifies the stream in memory. */
+/** Hashes the name of a stream, tag or type to the 128-bit key that identifies it. */
 @FunctionalInterface
 public interface NameHash {
 

@@ -3,179 +3,78 @@ package dev.trimaran.events.core.stream;
 import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.codec.Decoder;
 import dev.trimaran.base.codec.Encoder;
-import dev.trimaran.events.core.model.CheckpointPiece;
-import dev.trimaran.events.core.model.StreamNames;
-import java.nio.ByteBuffer;
+import dev.trimaran.events.core.model.ExpectedRevision;
+import dev.trimaran.events.core.model.StreamMetadata;
+import dev.trimaran.events.core.model.StreamState;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 /**
- * The cumulative set of events that are removed by all scavenges so far. A scavenge reclaims the
- * disk space of events that readers can no longer see.
+ * The events of one stream that scavenges have selected for removal. The selection only grows, even
+ * if a limit is relaxed later.
  *
- * <p>For each stream, the set contains all events before a certain revision, and the events that
- * exceeded the stream's maximum age. It never contains events that were appended after the latest
- * scavenge started. A node that runs the scavenge late therefore removes the same events as the
- * other nodes.
- *
- * <p>An instance is immutable once built. For each stream that was deleted or has retention limits,
- * it uses up to three slots of a {@link HeadTable}.
+ * @param firstRetained all earlier revisions are selected
+ * @param ageLimits there are several only if {@code $maxAge} has increased or a clock has gone back
  */
-public final class ScavengedEvents {
+public record ScavengedEvents(long firstRetained, List<AgeLimit> ageLimits) {
 
-  /** The value in {@link #firstRetained} for a tombstoned (permanently deleted) stream. */
-  private static final long TOMBSTONED = Long.MAX_VALUE;
+  static final ScavengedEvents NONE = new ScavengedEvents(0, List.of());
 
-  /**
-   * A rule that removes a stream's events if they were created before {@code created} and their
-   * revision is less than {@code revision}.
-   */
-  private record AgeLimit(long created, long revision) {}
+  /** Selects the events before {@code revision} that were created before {@code created}. */
+  public record AgeLimit(long created, long revision) {}
 
-  private static final int EARLIER_LIMIT_BYTES = 200;
-
-  private final NameHash hash;
-
-  /** For each stream, the first revision that is retained. */
-  private final HeadTable firstRetained;
-
-  /** For each stream, its latest {@link AgeLimit}. */
-  private final HeadTable aged;
-
-  /**
-   * Earlier age limits of streams whose {@code $maxAge} has increased. These limits removed events
-   * that the latest limit would keep.
-   */
-  private final Map<StreamKey, List<AgeLimit>> earlierAgeLimits;
-
-  private ScavengedEvents(
-      NameHash hash,
-      HeadTable firstRetained,
-      HeadTable aged,
-      Map<StreamKey, List<AgeLimit>> earlierAgeLimits) {
-    this.hash = hash;
-    this.firstRetained = firstRetained;
-    this.aged = aged;
-    this.earlierAgeLimits = earlierAgeLimits;
+  public boolean contains(long revision, long created) {
+    return revision < firstRetained
+        || ageLimits.stream()
+            .anyMatch(limit -> created < limit.created && revision < limit.revision);
   }
 
-  /** Returns the empty set, which applies before the first scavenge. */
-  static ScavengedEvents none(NameHash hash) {
-    return new ScavengedEvents(hash, new HeadTable(), new HeadTable(), new TreeMap<>());
+  /** Returns whether all events are selected, except for a tombstone. */
+  public boolean isEverything() {
+    return firstRetained == ExpectedRevision.TOMBSTONE;
   }
 
   /**
-   * Returns whether an event is removed. The event that marks a stream as permanently deleted is
-   * never removed.
+   * Adds the events that are hidden from readers at a time. The last event of a stream that has not
+   * been deleted is always retained.
    */
-  public boolean isRemoved(String stream, long revision, long created) {
-    StreamKey key = hash.hash(stream);
-    if (revision < first(key) || isExpired(key, revision, created)) {
-      return true;
+  ScavengedEvents withHidden(StreamState state, StreamMetadata limits, long millis) {
+    long last = state.revision();
+    return switch (state.kind()) {
+      case ABSENT -> this;
+      case TOMBSTONED -> withAllBefore(ExpectedRevision.TOMBSTONE);
+      case SOFT_DELETED -> withAllBefore(last + 1);
+      case LIVE ->
+          withAllBefore(Math.min(limits.first(last), last))
+              .withOlder(limits.oldestMillis(millis), last);
+    };
+  }
+
+  private ScavengedEvents withAllBefore(long revision) {
+    return new ScavengedEvents(Math.max(firstRetained, revision), ageLimits);
+  }
+
+  private ScavengedEvents withOlder(long created, long revision) {
+    if (created == Long.MIN_VALUE) {
+      return this;
     }
-    return StreamNames.isMetadata(stream)
-        && first(hash.hash(StreamNames.describedStream(stream))) == TOMBSTONED;
+    List<AgeLimit> kept = new ArrayList<>(ageLimits);
+    kept.removeIf(limit -> limit.created <= created);
+    kept.add(new AgeLimit(created, revision));
+    return new ScavengedEvents(firstRetained, List.copyOf(kept));
   }
 
-  private long first(StreamKey key) {
-    int slot = firstRetained.find(key);
-    return slot < 0 ? 0 : firstRetained.revision(slot);
+  void encode(Encoder out) {
+    out.varint(firstRetained).varint(ageLimits.size());
+    ageLimits.forEach(limit -> out.varint(limit.created).varint(limit.revision));
   }
 
-  private boolean isExpired(StreamKey key, long revision, long created) {
-    int slot = aged.find(key);
-    if (slot < 0) {
-      return false;
+  static ScavengedEvents decode(Decoder in) throws DecodeException {
+    long firstRetained = in.varint();
+    List<AgeLimit> ageLimits = new ArrayList<>();
+    for (int remaining = in.count(2); remaining > 0; remaining--) {
+      ageLimits.add(new AgeLimit(in.varint(), in.varint()));
     }
-    if (created < aged.revision(slot) && revision < aged.state(slot)) {
-      return true;
-    }
-    return earlierAgeLimits.getOrDefault(key, List.of()).stream()
-        .anyMatch(limit -> created < limit.created && revision < limit.revision);
-  }
-
-  /** Returns the memory that {@link StreamHeads#heapBytes} does not set aside for this set. */
-  public long extraHeapBytes() {
-    return (long) earlierAgeLimits.size() * EARLIER_LIMIT_BYTES;
-  }
-
-  // ---- building
-
-  /** Returns a copy to which the next scavenge can add events. This instance remains unchanged. */
-  ScavengedEvents copy() {
-    Map<StreamKey, List<AgeLimit>> copied = new TreeMap<>();
-    earlierAgeLimits.forEach((key, list) -> copied.put(key, new ArrayList<>(list)));
-    return new ScavengedEvents(hash, firstRetained.copy(), aged.copy(), copied);
-  }
-
-  /** Removes all events of a tombstoned stream except the tombstone. */
-  void removeAll(StreamKey key) {
-    removeBefore(key, TOMBSTONED);
-  }
-
-  /** Removes the events before a revision. */
-  void removeBefore(StreamKey key, long revision) {
-    if (revision > first(key)) {
-      firstRetained.set(key, revision, 0);
-    }
-  }
-
-  /**
-   * Removes the events that were created before {@code created} and whose revision is less than
-   * {@code revision}.
-   */
-  void aged(StreamKey key, long created, long revision) {
-    int slot = aged.find(key);
-    if (slot >= 0 && aged.revision(slot) > created) {
-      List<AgeLimit> earlier = earlierAgeLimits.computeIfAbsent(key, unused -> new ArrayList<>());
-      earlier.removeIf(limit -> limit.created <= aged.revision(slot));
-      earlier.add(new AgeLimit(aged.revision(slot), aged.state(slot)));
-    }
-    aged.set(key, created, revision);
-  }
-
-  // ---- checkpoint
-
-  /** Encodes this set. {@link StreamHeads#scavenged(ByteBuffer)} decodes it. */
-  public CheckpointPiece encode() {
-    return encode(firstRetained)
-        .then(encode(aged))
-        .then(new CheckpointPiece(1, unused -> encodeEarlierLimits()));
-  }
-
-  private static CheckpointPiece encode(HeadTable table) {
-    return table.encode((out, slot) -> out.i64(table.revision(slot)).varint(table.state(slot)));
-  }
-
-  private ByteBuffer encodeEarlierLimits() {
-    var out = new Encoder(64);
-    out.varint(earlierAgeLimits.size());
-    earlierAgeLimits.forEach((key, list) -> {
-      out.i64(key.high()).i64(key.low()).varint(list.size());
-      list.forEach(limit -> out.i64(limit.created).varint(limit.revision));
-    });
-    return out.toBuffer();
-  }
-
-  static ScavengedEvents decode(NameHash hash, ByteBuffer encoded) throws DecodeException {
-    var in = new Decoder(encoded);
-    ScavengedEvents decoded = none(hash);
-    for (HeadTable table : List.of(decoded.firstRetained, decoded.aged)) {
-      for (int remaining = in.count(25); remaining > 0; remaining--) {
-        table.set(new StreamKey(in.i64(), in.i64()), in.i64(), in.varint());
-      }
-    }
-    for (int remaining = in.count(17); remaining > 0; remaining--) {
-      var key = new StreamKey(in.i64(), in.i64());
-      List<AgeLimit> list = new ArrayList<>();
-      for (int remainingLimits = in.count(9); remainingLimits > 0; remainingLimits--) {
-        list.add(new AgeLimit(in.i64(), in.varint()));
-      }
-      decoded.earlierAgeLimits.put(key, list);
-    }
-    in.end();
-    return decoded;
+    return new ScavengedEvents(firstRetained, List.copyOf(ageLimits));
   }
 }

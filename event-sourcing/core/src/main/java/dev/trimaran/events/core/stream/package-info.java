@@ -1,7 +1,6 @@
 /**
- * Tracks the <em>head</em> of each stream: its last revision, deletion state and retention limits.
- * A head uses 40 to 80 bytes of memory. This package also computes which deleted and expired events
- * a scavenge (cleanup) removes from disk.
+ * The rows of the table that describe streams. A stream's row has its <em>head</em> (its last
+ * revision, deletion state and retention limits), and the events that scavenges have selected.
  */
 @NullMarked
 package dev.trimaran.events.core.stream;

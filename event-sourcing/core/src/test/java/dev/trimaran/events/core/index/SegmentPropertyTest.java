@@ -78,7 +78,20 @@ final class SegmentPropertyTest {
         SegmentDirectory.decode(
             file.slice(footer.directoryOffset(), footer.directoryBytes()), IDENTITY);
     return new SealedSegment<>(
-        directory, block -> SegmentDirectory.verify(file.slice(block.offset(), block.bytes())));
+        directory.first(),
+        directory.size(),
+        directory.latestCreated(),
+        new SealedSegment.Blocks<>() {
+          @Override
+          public ByteBuffer read(SegmentDirectory.Block block) throws DecodeException {
+            return SegmentDirectory.verify(file.slice(block.offset(), block.bytes()));
+          }
+
+          @Override
+          public SegmentDirectory directory() {
+            return directory;
+          }
+        });
   }
 
   private static void streams(

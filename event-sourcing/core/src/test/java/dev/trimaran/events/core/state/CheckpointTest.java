@@ -5,14 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.events.core.model.CheckpointPiece;
-import dev.trimaran.events.core.model.CommandVersion;
 import dev.trimaran.events.core.model.ExpectedRevision;
 import dev.trimaran.events.core.model.StreamAppend;
 import dev.trimaran.events.core.stream.SipHash;
 import dev.trimaran.testsupport.Seeds;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
@@ -46,12 +43,6 @@ final class CheckpointTest {
     }
   }
 
-  private static List<ByteBuffer> drain(Iterator<CheckpointPiece> pieces) {
-    List<ByteBuffer> drained = new ArrayList<>();
-    pieces.forEachRemaining(piece -> drained.add(piece.toBuffer()));
-    return drained;
-  }
-
   static LongStream seeds() {
     return Seeds.range(3);
   }
@@ -63,30 +54,19 @@ final class CheckpointTest {
     var random = new SplittableRandom(seed);
     for (int round = 0; round < 8; round++) {
       play(random, 300);
-      Iterator<CheckpointPiece> now = story.state.checkpoint();
-      Iterator<CheckpointPiece> later = story.state.checkpoint();
-      List<ByteBuffer> expected = drain(now);
+      CheckpointPiece now = story.state.checkpoint();
+      CheckpointPiece later = story.state.checkpoint();
+      ByteBuffer expected = now.toBuffer();
       play(random, 600);
-      assertThat(drain(later)).as("seed %d round %d", seed, round).isEqualTo(expected);
-      assertThat(expected).hasSize(EventState.pieces());
+      assertThat(later.toBuffer()).as("seed %d round %d", seed, round).isEqualTo(expected);
     }
-  }
-
-  /**
-   * A node can be downgraded to the first release until it applies a command of a later version.
-   */
-  @Test
-  void keepsTheOldCheckpointFormatForVersionOneCommands() {
-    story.version = CommandVersion.FIRST;
-    play(new SplittableRandom(1), 10);
-    assertThat(story.state.checkpoint().next().toBuffer().get(0)).isEqualTo((byte) 2);
   }
 
   @Test
   void rejectsACheckpointWithADifferentHashKey() {
     play(new SplittableRandom(1), 10);
-    var other = new EventState(new SipHash(1, 3), 1_000);
-    assertThatThrownBy(() -> other.restore(0, story.state.checkpoint().next().toBuffer()))
+    var other = new MemoryState(new SipHash(1, 3), 1_000);
+    assertThatThrownBy(() -> other.restore(story.state.checkpoint().toBuffer()))
         .isInstanceOf(DecodeException.class)
         .hasMessageContaining("a different key for hashing stream names");
   }

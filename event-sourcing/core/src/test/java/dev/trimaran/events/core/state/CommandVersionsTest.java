@@ -61,11 +61,9 @@ final class CommandVersionsTest {
   }
 
   @Test
-  void checkpointsUseTheNewFormatOnlyForRevisionGaps() {
+  void checkpointsKeepRevisionGaps() {
     importEvent(0);
-    assertThat(story.state.checkpoint().next().toBuffer().get()).isEqualTo((byte) 3);
     importEvent(7);
-    assertThat(story.state.checkpoint().next().toBuffer().get()).isEqualTo((byte) 4);
     story.restart();
     assertThat(story.state.metadata("a").truncateBefore()).isEqualTo(7);
     assertThat(append(at(6), 7)).isEqualTo("again 7-7");
@@ -91,11 +89,11 @@ final class CommandVersionsTest {
     }
     assertThat(append(at(2), 2, 9)).isEqualTo(REFUSED);
     story.restart();
-    assertThat(story.state.commandVersion()).isEqualTo(CommandVersion.FIRST);
+    assertThat(story.state.core.commandVersion()).isEqualTo(CommandVersion.FIRST);
     story.version = CommandVersion.LATEST;
     assertThat(append(at(2), 1, 2)).isEqualTo("new 3-4");
     story.restart();
-    assertThat(story.state.commandVersion()).isEqualTo(CommandVersion.LATEST);
+    assertThat(story.state.core.commandVersion()).isEqualTo(CommandVersion.LATEST);
     assertThat(story.log).hasSize(5);
   }
 }

@@ -313,12 +313,12 @@ final class EventStateTest {
   }
 
   private void repeatWritesWithANewOne(int streams) {
-    var state = new EventState(new SipHash(1, 2), streams);
+    var state = new MemoryState(new SipHash(1, 2), streams);
     List<StreamAppend> writes = new ArrayList<>();
     for (int i = 0; i < streams; i++) {
       writes.add(write("s" + i, NO_STREAM, i));
     }
-    EventSink nobody = (position, number, stream, revision, event) -> {};
+    EventSink nobody = (number, event) -> {};
     assertThat(state.apply(new EventCommand.Append(0, writes, null), CommandVersion.LATEST, nobody))
         .isInstanceOf(CommandResult.Written.class);
     writes.add(write("new", ANY, streams));

@@ -16,7 +16,6 @@ import dev.trimaran.events.core.model.StreamAppend;
 import dev.trimaran.events.core.model.StreamMetadata;
 import dev.trimaran.events.core.model.StreamNames;
 import dev.trimaran.events.core.model.StreamState;
-import dev.trimaran.events.core.stream.ScavengedEvents;
 import dev.trimaran.events.core.stream.SipHash;
 import dev.trimaran.testsupport.Seeds;
 import java.nio.ByteBuffer;
@@ -42,7 +41,7 @@ final class ScavengePropertyTest {
 
   /** A state, and its result for each command. */
   private static final class StateReplay {
-    final EventState state = new EventState(new SipHash(1, 2), 1_000);
+    final MemoryState state = new MemoryState(new SipHash(1, 2), 1_000);
     final List<Line> events = new ArrayList<>();
     final List<CommandResult> results = new ArrayList<>();
 
@@ -54,16 +53,12 @@ final class ScavengePropertyTest {
           state.apply(
               decoded,
               CommandCodec.version(ByteBuffer.wrap(command)),
-              (position, number, stream, revision, event) ->
-                  events.add(new Line(index, number, stream, revision, created))));
+              (number, event) ->
+                  events.add(new Line(index, number, event.stream(), event.revision(), created))));
     }
 
-    List<ByteBuffer> checkpoint() {
-      List<ByteBuffer> pieces = new ArrayList<>();
-      for (var each = state.checkpoint(); each.hasNext(); ) {
-        pieces.add(each.next().toBuffer());
-      }
-      return pieces;
+    ByteBuffer checkpoint() {
+      return state.checkpoint().toBuffer();
     }
   }
 
@@ -131,10 +126,10 @@ final class ScavengePropertyTest {
   }
 
   private Set<Line> gone() {
-    ScavengedEvents scavenged = life.state.scavenge().removed();
+
     Set<Line> gone = new HashSet<>();
     for (Line line : life.events) {
-      if (scavenged.isRemoved(line.stream, line.revision, line.created)) {
+      if (life.state.scavenged(line.stream).contains(line.revision, line.created)) {
         gone.add(line);
       }
     }

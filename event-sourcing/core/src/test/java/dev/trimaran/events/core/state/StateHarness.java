@@ -26,7 +26,7 @@ import java.util.Set;
 final class StateHarness {
 
   private final Set<PlantedBug> bugs;
-  EventState state;
+  MemoryState state;
 
   /** The version in which subsequent commands are encoded. */
   int version = CommandVersion.LATEST;
@@ -38,8 +38,8 @@ final class StateHarness {
     this.state = empty();
   }
 
-  private EventState empty() {
-    return new EventState(new SipHash(1, 2), 1_000, bugs);
+  private MemoryState empty() {
+    return new MemoryState(new SipHash(1, 2), 1_000, bugs);
   }
 
   static ProposedEvent event(long id, String... tags) {
@@ -91,12 +91,13 @@ final class StateHarness {
       return state.apply(
           CommandCodec.decodeToDecide(bytes),
           version,
-          (position, number, stream, revision, event) -> {
+          (number, event) -> {
+            long position = event.position();
             if (position != log.size()) {
               throw new AssertionError(
                   "position " + position + " is out of order; expected " + log.size());
             }
-            log.add(stream + "@" + revision + "#" + event.id().low());
+            log.add(event.stream() + "@" + event.revision() + "#" + event.event().id().low());
           });
     } catch (DecodeException e) {
       throw new AssertionError(e);
@@ -106,11 +107,8 @@ final class StateHarness {
   /** Simulates a restart from a checkpoint. */
   void restart() {
     var restored = empty();
-    int piece = 0;
     try {
-      for (var pieces = state.checkpoint(); pieces.hasNext(); ) {
-        restored.restore(piece++, pieces.next().toBuffer());
-      }
+      restored.restore(state.checkpoint().toBuffer());
     } catch (DecodeException e) {
       throw new AssertionError(e);
     }

@@ -266,7 +266,7 @@ final class Users {
    * deletion changes only the metadata, so the account's expected revision would still match, and a
    * change would restore the deleted user.
    */
-  private StreamAppend notDeletedSinceNow(String login) {
+  private StreamAppend notDeletedSinceNow(String login) throws IOException {
     String metadata = StreamNames.metadataOf(STREAM_PREFIX + login);
     return new StreamAppend(metadata, expected(reader.state(metadata)), List.of());
   }

@@ -137,7 +137,7 @@ public final class BackupService extends BackupGrpc.BackupImplBase {
    * Returns the revision of the event that started the latest scavenge. The value changes before
    * that scavenge removes anything.
    */
-  private long scavengeRevision() {
+  private long scavengeRevision() throws IOException {
     return heads.head(ScavengePoint.STREAM).state().revision();
   }
 

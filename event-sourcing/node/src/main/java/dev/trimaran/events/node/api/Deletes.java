@@ -14,7 +14,6 @@ import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.LongFunction;
-import java.util.stream.Stream;
 
 /**
  * Deletes streams, either permanently (with a tombstone) or softly.
@@ -107,7 +106,7 @@ final class Deletes {
    * Returns whether a stream has neither events nor metadata. This node may lag behind, so it
    * catches up with the leader before it returns true.
    */
-  private boolean neverExisted(String stream) {
+  private boolean neverExisted(String stream) throws IOException {
     if (isKnown(stream)) {
       return false;
     }
@@ -115,8 +114,9 @@ final class Deletes {
     return !isKnown(stream);
   }
 
-  private boolean isKnown(String stream) {
-    return Stream.of(stream, StreamNames.metadataOf(stream))
-        .anyMatch(name -> services.reader().state(name).kind() != StreamState.Kind.ABSENT);
+  private boolean isKnown(String stream) throws IOException {
+    return services.reader().state(stream).kind() != StreamState.Kind.ABSENT
+        || services.reader().state(StreamNames.metadataOf(stream)).kind()
+            != StreamState.Kind.ABSENT;
   }
 }

@@ -17,6 +17,7 @@ import dev.trimaran.events.node.write.MetadataOnlyWriter;
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +54,11 @@ public record EventServices(
    * expectation that the stream exists.
    */
   CompletableFuture<CommandResult> write(EventCommand command) {
-    return new MetadataOnlyWriter(writer, reader).write(command);
+    try {
+      return new MetadataOnlyWriter(writer, reader).write(command);
+    } catch (UncheckedIOException e) {
+      return CompletableFuture.failedFuture(e.getCause());
+    }
   }
 
   /**

@@ -74,7 +74,7 @@ final class ReadableStreams {
     if (stream.equals(StreamNames.ALL)) {
       throw Failures.invalid("$all is read by position; use the client's call to subscribe to all");
     }
-    if (reader.state(stream).kind() == StreamState.Kind.ABSENT) {
+    if (!links.isLinkStream(stream) && last(stream) < 0) {
       ProjectionsService.rejectUnsupportedProjectionStream(stream);
     }
     // A subscriber may have saved its revision before the data was migrated from another store. A

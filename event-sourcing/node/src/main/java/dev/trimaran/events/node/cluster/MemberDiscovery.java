@@ -6,15 +6,18 @@ import dev.trimaran.events.node.memory.TableMemory;
 import dev.trimaran.events.node.model.ClusterView;
 import dev.trimaran.raft.core.model.View;
 import dev.trimaran.raft.node.RaftNode;
+import dev.trimaran.raft.node.model.ClusterMember;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,9 +49,17 @@ public final class MemberDiscovery implements ClusterView, AutoCloseable {
    * Starts polling.
    *
    * @param localAddress the address at which this node serves clients
+   * @param listed looks up a node in the member list
    */
-  public MemberDiscovery(RaftNode raft, NodeAddress localAddress, TableMemory tables) {
-    this.reports = new MemoryReports(raft, tables);
+  public MemberDiscovery(
+      RaftNode raft,
+      NodeAddress localAddress,
+      TableMemory tables,
+      Function<NodeId, Optional<ClusterMember>> listed) {
+    this.reports = new MemoryReports(raft, tables, listed);
+    nodes(raft.view()).stream()
+        .filter(node -> !node.equals(raft.view().self()))
+        .forEach(reports::onSilence);
     this.raft = raft;
     this.localAddress = localAddress;
 

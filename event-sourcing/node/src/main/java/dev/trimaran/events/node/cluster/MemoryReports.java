@@ -4,21 +4,28 @@ import dev.trimaran.base.NodeId;
 import dev.trimaran.base.codec.Encoder;
 import dev.trimaran.events.node.memory.TableMemory;
 import dev.trimaran.raft.node.RaftNode;
+import dev.trimaran.raft.node.model.ClusterMember;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * Exchanges the state of each member's {@link TableMemory}. A member before release 0.6.0 answers
  * the request with its {@link NodeAddress}, which does not start with the marker, and then sets no
- * limit.
+ * limit. Since 0.7.0, the response has one more byte, which release 0.6.0 ignores.
  */
-record MemoryReports(RaftNode raft, TableMemory tables) {
+record MemoryReports(
+    RaftNode raft, TableMemory tables, Function<NodeId, Optional<ClusterMember>> members) {
 
   private static final byte[] REQUEST = {3};
   private static final byte RESPONSE_MARKER = 'm';
   private static final int RESPONSE_BYTES = 18;
+
+  /** The first protocol release that keeps its streams and tags on disk: 0.7.0. */
+  private static final int RELEASE_WITH_TABLE = 3;
 
   /** Returns a handler that responds to requests for a report and delegates all other requests. */
   RaftNode.AskHandler handler(RaftNode.AskHandler others) {
@@ -34,6 +41,7 @@ record MemoryReports(RaftNode raft, TableMemory tables) {
         .i64(report.limitBytes())
         .i64(report.roomBytes())
         .flag(report.isExhausted())
+        .u8(RELEASE_WITH_TABLE)
         .copy();
   }
 
@@ -41,14 +49,30 @@ record MemoryReports(RaftNode raft, TableMemory tables) {
     raft.ask(member, REQUEST, timeout)
         .whenComplete((response, failure) -> {
           if (failure != null) {
-            tables.onSilence(member);
+            onSilence(member);
           } else if (response.length >= RESPONSE_BYTES && response[0] == RESPONSE_MARKER) {
             ByteBuffer in = ByteBuffer.wrap(response).position(1);
             tables.onReport(
-                member, new TableMemory.Report(in.getLong(), in.getLong(), in.get() != 0));
+                member,
+                name(member),
+                new TableMemory.Report(
+                    in.getLong(), in.getLong(), in.get() != 0, !in.hasRemaining()));
           } else {
-            tables.retainMembers(other -> !other.equals(member));
+            tables.onReport(member, name(member), TableMemory.Report.UNLIMITED);
           }
         });
+  }
+
+  void onSilence(NodeId member) {
+    boolean mayBeLegacy =
+        members
+            .apply(member)
+            .filter(listed -> listed.hasStarted() && listed.release() < RELEASE_WITH_TABLE)
+            .isPresent();
+    tables.onSilence(member, name(member), mayBeLegacy);
+  }
+
+  private String name(NodeId member) {
+    return members.apply(member).map(ClusterMember::label).orElse(member.toString());
   }
 }

@@ -14,6 +14,7 @@ import dev.trimaran.events.node.model.EventReader;
 import dev.trimaran.events.node.model.EventWriter;
 import dev.trimaran.events.node.model.LinkReader;
 import dev.trimaran.events.node.model.ReadBarrier;
+import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -39,7 +40,7 @@ public record GroupContext(
    * Returns an expected revision that matches the stream's current revision. A write that uses it
    * fails if another node writes to the stream first.
    */
-  ExpectedRevision expected(String stream) {
+  ExpectedRevision expected(String stream) throws IOException {
     long revision = reader.state(stream).revision();
     return revision < 0 ? ExpectedRevision.NO_STREAM : ExpectedRevision.exactly(revision);
   }

@@ -81,7 +81,11 @@ final class GroupRegistry {
    * former leader can supersede them.
    */
   boolean isCurrent() {
-    return expectedRevision.equals(context.expected(STREAM));
+    try {
+      return expectedRevision.equals(context.expected(STREAM));
+    } catch (IOException e) {
+      return false; // Reloading reports the failure.
+    }
   }
 
   /** Adds a group. */
@@ -90,8 +94,8 @@ final class GroupRegistry {
     Map<String, GroupDefinition> changed = new TreeMap<>(definitions);
     changed.put(key.id(), definition);
     // Hide any events that a deleted group with the same name left in these streams.
-    long checkpoints = context.reader().state(key.checkpointStream()).revision() + 1;
-    long parked = context.reader().state(key.parkedStream()).revision() + 1;
+    long checkpoints = nextRevision(key, key.checkpointStream());
+    long parked = nextRevision(key, key.parkedStream());
     write(
         key,
         changed,
@@ -101,6 +105,15 @@ final class GroupRegistry {
                 key.checkpointStream(),
                 GroupDocuments.checkpointStreamMetadata(RETAINED_CHECKPOINTS, checkpoints)),
             metadata(key.parkedStream(), GroupDocuments.truncatedBefore(parked))));
+  }
+
+  private long nextRevision(GroupKey key, String stream) throws GroupException {
+    try {
+      return context.reader().state(stream).revision() + 1;
+    } catch (IOException e) {
+      throw new GroupException(
+          GroupException.Reason.NOT_READY, key, String.valueOf(e.getMessage()));
+    }
   }
 
   /** Replaces a group's settings. */

@@ -17,6 +17,7 @@ import dev.trimaran.events.core.model.StreamNames;
 import dev.trimaran.events.node.model.LinkReader;
 import dev.trimaran.events.node.model.StoreFullException;
 import dev.trimaran.raft.node.RaftException;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -61,7 +62,7 @@ final class GroupWrites {
 
   private CompletableFuture<Boolean> latest = CompletableFuture.completedFuture(true);
 
-  GroupWrites(GroupKey key, GroupContext context, BooleanSupplier isRunning) {
+  GroupWrites(GroupKey key, GroupContext context, BooleanSupplier isRunning) throws IOException {
     this.key = key;
     this.context = context;
     this.isRunning = isRunning;

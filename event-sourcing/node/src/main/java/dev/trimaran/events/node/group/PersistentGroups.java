@@ -326,7 +326,7 @@ public final class PersistentGroups implements AutoCloseable {
     }
   }
 
-  /** Groups leave a quarter of the share for the store's streams and index. */
+  /** Groups leave a quarter of the share for the store's keys and buffers. */
   private void checkRoom(GroupKey key, long bytes) throws GroupException {
     MemoryPool pool = context.memory().account().pool(Purpose.EVENT_DATA);
     if (bytes > pool.availableBytes()

@@ -36,7 +36,7 @@ final class StoredGroup {
    * Returns whether a group has a checkpoint, ignoring checkpoints of a deleted group with the same
    * name.
    */
-  static boolean hasCheckpoint(GroupKey key, EventReader reader) {
+  static boolean hasCheckpoint(GroupKey key, EventReader reader) throws IOException {
     return reader.state(key.checkpointStream()).revision()
         >= reader.metadata(key.checkpointStream()).truncateBefore();
   }

@@ -2,52 +2,73 @@ package dev.trimaran.events.node.machine;
 
 import dev.trimaran.base.InvariantViolation;
 import dev.trimaran.base.codec.DecodeException;
-import dev.trimaran.events.core.codec.CommandCodec;
+import dev.trimaran.base.memory.Purpose;
+import dev.trimaran.base.memory.Reservation;
+import dev.trimaran.base.port.DiskFullException;
 import dev.trimaran.events.core.codec.ResultCodec;
-import dev.trimaran.events.core.index.IndexTerm;
-import dev.trimaran.events.core.model.CommandResult;
 import dev.trimaran.events.core.model.CommandVersion;
+import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.EventCommand;
-import dev.trimaran.events.core.model.ExpectedRevision;
 import dev.trimaran.events.core.model.Growth;
-import dev.trimaran.events.core.model.ImportedEvent;
-import dev.trimaran.events.core.model.RecordedEvent;
-import dev.trimaran.events.core.model.StreamState;
 import dev.trimaran.events.core.state.EventState;
-import dev.trimaran.events.core.state.Scavenge;
+import dev.trimaran.events.core.state.GrowthEstimate;
+import dev.trimaran.events.core.state.LoadedCommand;
+import dev.trimaran.events.core.stream.RowKeys;
+import dev.trimaran.events.core.stream.Scavenges;
+import dev.trimaran.events.core.table.Row;
+import dev.trimaran.events.core.table.RowKey;
 import dev.trimaran.events.node.memory.TableMemory;
 import dev.trimaran.events.node.model.Heads;
-import dev.trimaran.events.node.model.IndexSink;
+import dev.trimaran.events.node.storage.EventIndex;
+import dev.trimaran.events.node.table.EventTable;
+import dev.trimaran.raft.core.model.Entry;
 import dev.trimaran.raft.node.StateMachine;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.List;
 import java.util.concurrent.locks.StampedLock;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Adapts the event store to Raft's state machine interface. A single thread applies commands in log
  * order and passes the recorded events to the index. Other threads can read a stream's current
  * state (its <em>head</em>). These readers block while a batch of commands is being applied, so a
- * head always matches the events that the index has made visible.
+ * head always matches the events that the index has made visible. Nobody reads from disk while
+ * holding that lock.
  */
 public final class EventMachine implements StateMachine, Heads {
 
-  private final Supplier<EventState> emptyState;
-  private final IndexSink index;
-  private final TableMemory tables;
-  private final TableMemory.Gauge gauge;
+  private static final Runnable NOTHING = () -> {};
 
-  /** The latest snapshot, whose gauge is closed once it has been written. */
+  private final MachineContext context;
+  private final EventIndex index;
+  private final TableMemory tables;
+  private final Reservation ids;
+  private final RowKeys keys;
+  private final Batch batch;
+  private volatile EventTable table;
+
+  /** Makes the Raft node offer the postponed entries again. */
+  private volatile Runnable retry = NOTHING;
+
+  /**
+   * Whether {@link #onStarted} has been called. Until then, a caller may be blocked in a replay.
+   */
+  private volatile boolean isStarted;
+
+  /** The log index at the end of the latest batch. */
+  private volatile long appliedIndex;
+
+  /** Whether the files on disk, if any, belong to the state. */
+  private boolean ownsFiles;
+
+  /** The latest snapshot, whose reservation is closed once it has been written. */
   private @Nullable Capture capture;
 
-  /** The pages that writes have copied because a snapshot from {@code position} shares them. */
-  private record Capture(long position, TableMemory.Gauge copies) {}
+  /** The memory that a snapshot from {@code position} retains: its rows, and replaced IDs. */
+  private record Capture(long position, long rowBytes, Reservation copies) {}
 
   private final StampedLock lock = new StampedLock();
 
@@ -59,24 +80,68 @@ public final class EventMachine implements StateMachine, Heads {
   /** The {@link EventState#commandVersion} after the latest batch. */
   private volatile int commandVersion = CommandVersion.FIRST;
 
-  private volatile Runnable onScavenge = () -> {};
+  private volatile Runnable onScavenge = NOTHING;
 
-  /** The value of {@link #scavenge} when the {@link #onScavenge} listener was last called. */
-  private Scavenge reported;
+  /** The value of {@link #scavenges} when the {@link #onScavenge} listener was last called. */
+  private Scavenges reported = Scavenges.NONE;
 
-  /**
-   * Creates the state machine.
-   *
-   * @param emptyState creates an empty state. The state must use the same key for hashing stream
-   *     names every time the node starts on the same directory
-   */
-  public EventMachine(Supplier<EventState> emptyState, IndexSink index, TableMemory tables) {
-    this.tables = tables;
-    this.gauge = tables.newGauge();
-    this.emptyState = emptyState;
+  public EventMachine(MachineContext context, EventIndex index, TableMemory tables) {
+    this.context = context;
     this.index = index;
-    this.state = emptyState.get();
-    this.reported = state.scavenge();
+    this.tables = tables;
+    this.ids = newReservation();
+    this.state = context.emptyState().get();
+    this.keys = state.keys();
+    this.batch = new Batch(context.table());
+    this.table = observed(new EventTable(context.table()));
+    index.onProgress(() -> retry.run());
+  }
+
+  private Reservation newReservation() {
+    return tables.account().pool(Purpose.EVENT_BUFFERS).newReservation();
+  }
+
+  private EventTable observed(EventTable newTable) {
+    newTable.onProgress(() -> retry.run());
+    return newTable;
+  }
+
+  /** From now on, a full disk or a damaged table postpones entries instead of failing. */
+  public void onStarted() {
+    isStarted = true;
+  }
+
+  @Override
+  public int prepare(List<Entry> entries, Runnable newRetry) {
+    retry = newRetry; // before the checks, so that no progress goes unnoticed
+    try {
+      if (!ownsFiles) {
+        index.reset();
+        table.deleteOtherFiles();
+        ownsFiles = true;
+      }
+      if (!hasRoom()) {
+        return 0;
+      }
+      int count = batch.load(entries, keys, table);
+      retry = NOTHING;
+      return count;
+    } catch (IOException e) {
+      if (isStarted) {
+        return 0; // The node tries again periodically, and after a repair.
+      }
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private boolean hasRoom() throws IOException {
+    if (isStarted) {
+      return !table.isDamaged() && table.hasRoom() && index.hasRoom();
+    }
+    if (!index.hasRoom() && index.isDiskFull()) {
+      throw new DiskFullException(context.table().world().disk().place());
+    }
+    return table.hasRoomForReplay() && index.hasRoom();
   }
 
   @Override
@@ -90,59 +155,19 @@ public final class EventMachine implements StateMachine, Heads {
     lockForBatch();
     boolean applied = false;
     try {
-      EventCommand decoded = CommandCodec.decodeToDecide(command);
       long before = state.nextPosition();
-      Set<String> unstarted = unstartedStreams(decoded);
-      CommandResult result =
-          state.apply(
-              decoded,
-              CommandCodec.version(command),
-              (position, number, stream, revision, event) ->
-                  index.recorded(
-                      raftIndex,
-                      number,
-                      new RecordedEvent(
-                          position,
-                          stream,
-                          revision,
-                          created(decoded, number),
-                          event,
-                          !unstarted.isEmpty() && unstarted.remove(stream) || revision == 0)));
+      EventResult result = batch.apply(raftIndex, command, state, table, index);
       if (state.nextPosition() > before) {
         index.cache(raftIndex, command);
       }
       applied = true;
-      return new EventResult(result);
-    } catch (DecodeException e) {
-      throw new InvariantViolation(
-          "cannot decode command " + raftIndex + " in the log: " + e.getMessage());
+      return result;
     } finally {
       if (!applied) {
         unlockAfterBatch(); // The node will stop. Release the lock so that readers do not block
         // forever.
       }
     }
-  }
-
-  /** Returns the streams that an import would create. Their first revision may be above 0. */
-  private Set<String> unstartedStreams(EventCommand command) {
-    if (!(command instanceof EventCommand.Import imported)) {
-      return Set.of();
-    }
-    return imported.events().stream()
-        .filter(event -> event.revision() != ExpectedRevision.TOMBSTONE)
-        .map(ImportedEvent::stream)
-        .filter(stream -> state.state(stream).revision() < 0)
-        .collect(Collectors.toCollection(HashSet::new));
-  }
-
-  /** Returns the creation time of one of a command's events. */
-  private static long created(EventCommand command, int number) {
-    return switch (command) {
-      case EventCommand.Import imported -> imported.events().get(number).created();
-      case EventCommand.Append append -> append.created();
-      case EventCommand.Tombstone tombstone -> tombstone.created();
-    };
   }
 
   @Override
@@ -157,10 +182,12 @@ public final class EventMachine implements StateMachine, Heads {
   @Override
   public void batchApplied(long raftIndex) {
     lockForBatch();
-    Scavenge latest = state.scavenge();
+    Scavenges latest = state.scavenges();
+    appliedIndex = raftIndex;
     commandVersion = Math.max(commandVersion, state.commandVersion());
     try {
       index.publish();
+      table.onBatchApplied();
       publishSize();
     } finally {
       unlockAfterBatch();
@@ -172,10 +199,13 @@ public final class EventMachine implements StateMachine, Heads {
   }
 
   private void publishSize() {
-    gauge.set(state.tableBytes(), state.recentIdBytes());
+    ids.set(state.recentIdBytes());
+    tables.setLegacyBytes(
+        state.legacyStreamBytes(),
+        GrowthEstimate.ofTerms(index.termBytes()) + 2 * state.nextPosition());
     Capture open = capture;
     if (open != null) {
-      open.copies.set(0, state.copiedBytesSince(open.position));
+      open.copies.set(open.rowBytes + state.copiedBytesSince(open.position));
     }
   }
 
@@ -196,10 +226,40 @@ public final class EventMachine implements StateMachine, Heads {
    * batch, with the write lock still held.
    */
   public void onStopped() {
-    gauge.close();
+    ids.close();
     if (writeStamp != 0) {
       unlockAfterBatch();
     }
+  }
+
+  // ---- repairs
+
+  /** Returns the current table. This method is thread-safe. */
+  public EventTable table() {
+    return table;
+  }
+
+  /** Returns the index of the last applied entry. This method is thread-safe. */
+  public long appliedIndex() {
+    return appliedIndex;
+  }
+
+  /**
+   * Takes over the table of a replay, if that replay has applied the same entries as this machine.
+   * This method is thread-safe.
+   */
+  public boolean replaceTable(ScratchMachine replayed) {
+    long stamp = lock.writeLock();
+    try {
+      if (replayed.applied() != appliedIndex) {
+        return false;
+      }
+      table = observed(replayed.takeTable());
+    } finally {
+      lock.unlockWrite(stamp);
+    }
+    retry.run();
+    return true;
   }
 
   // ---- readers
@@ -210,23 +270,21 @@ public final class EventMachine implements StateMachine, Heads {
   }
 
   @Override
-  public Head head(String stream) {
-    long stamp = lock.readLock();
-    try {
-      return new Head(state.state(stream), state.metadata(stream), state.nextPosition());
-    } finally {
-      lock.unlockRead(stamp);
-    }
+  public RowKeys keys() {
+    return keys;
   }
 
   @Override
-  public StreamState metadataStreamState(String stream) {
+  public @Nullable Row seek(RowKey key, Direction direction) throws IOException {
+    EventTable current = table;
+    Row newest;
     long stamp = lock.readLock();
     try {
-      return state.metadataStreamState(stream);
+      newest = current.changed().seek(key, direction);
     } finally {
       lock.unlockRead(stamp);
     }
+    return current.seekOlder(newest, key, direction);
   }
 
   @Override
@@ -239,11 +297,16 @@ public final class EventMachine implements StateMachine, Heads {
     }
   }
 
-  /** See {@link EventState#growth}. This method is thread-safe. */
-  public Growth growth(EventCommand command, Predicate<IndexTerm> isIndexed) {
+  /**
+   * Returns the {@link GrowthEstimate} of a command. A retry has none, because it must get its
+   * original result even from a full store. This method is thread-safe.
+   */
+  public Growth growth(EventCommand command) throws IOException {
+    LoadedCommand loaded = LoadedCommand.load(command, keys, this);
+    Growth growth = GrowthEstimate.of(loaded, keys, this);
     long stamp = lock.readLock();
     try {
-      return state.growth(command, isIndexed, tables.maxGrowthBytes());
+      return state.isRetry(loaded) ? Growth.NONE : growth;
     } finally {
       lock.unlockRead(stamp);
     }
@@ -254,21 +317,18 @@ public final class EventMachine implements StateMachine, Heads {
     return commandVersion;
   }
 
-  /**
-   * Returns the latest scavenge (cleanup of deleted and expired events) in the log. This method is
-   * thread-safe.
-   */
-  public Scavenge scavenge() {
+  @Override
+  public Scavenges scavenges() {
     long stamp = lock.readLock();
     try {
-      return state.scavenge();
+      return state.scavenges();
     } finally {
       lock.unlockRead(stamp);
     }
   }
 
   /**
-   * Sets a listener that is called when the result of {@link #scavenge} changes. The listener runs
+   * Sets a listener that is called when the result of {@link #scavenges} changes. The listener runs
    * on the thread that applies commands.
    */
   public void onScavenge(Runnable listener) {
@@ -279,25 +339,30 @@ public final class EventMachine implements StateMachine, Heads {
 
   @Override
   public Snapshot snapshot() {
-    var open = new Capture(state.nextPosition(), tables.newGauge());
+    var open = new Capture(state.nextPosition(), table.heapBytes() / 2, newReservation());
     capture = open;
-    return new EventSnapshot(state, index.capture(), open.copies::close);
+    return new EventSnapshot(
+        List.of(state.checkpoint(), table.checkpoint(appliedIndex), index.capture()),
+        open.copies::close);
   }
 
   /**
-   * Restores the state and the index from a snapshot.
+   * Restores the state, the table and the index from a snapshot, at the start of the node.
    *
    * @throws dev.trimaran.raft.node.model.ReplayNeededException if files that the snapshot depends
-   *     on are missing or corrupt, in which case the state and the index are left empty
+   *     on are missing, or another release wrote it. The machine is then left empty
    */
   @Override
   public void restore(InputStream snapshot) throws IOException {
     lockForBatch();
     try {
-      state = emptyState.get();
-      EventSnapshot.restore(snapshot, state, index);
+      EventSnapshot.restore(snapshot, state, table, index);
+      ownsFiles = true;
+      isStarted = true;
     } catch (IOException e) {
-      state = emptyState.get();
+      state = context.emptyState().get();
+      table.close();
+      table = observed(new EventTable(context.table()));
       throw e;
     } finally {
       publishSize();

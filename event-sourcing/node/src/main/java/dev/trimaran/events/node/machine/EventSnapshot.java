@@ -3,7 +3,8 @@ package dev.trimaran.events.node.machine;
 import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.events.core.model.CheckpointPiece;
 import dev.trimaran.events.core.state.EventState;
-import dev.trimaran.events.node.model.IndexSink;
+import dev.trimaran.events.node.storage.EventIndex;
+import dev.trimaran.events.node.table.EventTable;
 import dev.trimaran.raft.node.StateMachine;
 import dev.trimaran.raft.node.model.ReplayNeededException;
 import java.io.BufferedInputStream;
@@ -15,27 +16,22 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A snapshot of the event store, produced as a stream of chunks. The snapshot consists of the
- * format version (i32), the event count (i64), and a sequence of byte arrays, called pieces. Each
- * piece is prefixed with its length (i32). The first piece holds the part of the index that has not
- * been written to index files. The remaining pieces hold the {@link EventState}. The events
- * themselves are stored only in the log.
+ * format version (i32) and three pieces, each prefixed with its length (i32): the {@link
+ * EventState}, the table and the index. The last two name their files, and contain only what has no
+ * file yet. The events themselves are stored only in the log.
  */
 final class EventSnapshot implements StateMachine.Snapshot {
 
-  private static final int FORMAT = 1;
+  private static final int FORMAT = 2;
   private static final int CHUNK_BYTES = 256 << 10;
   private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
 
   private static final CheckpointPiece NO_PIECE = new CheckpointPiece(0, unused -> EMPTY);
 
   private final Runnable onClose;
-
-  /** The first piece, until it is started. */
-  private @Nullable CheckpointPiece index;
 
   private Iterator<CheckpointPiece> pieces;
   private CheckpointPiece piece = NO_PIECE;
@@ -44,11 +40,10 @@ final class EventSnapshot implements StateMachine.Snapshot {
   /** The bytes that precede {@link #nextPart} and have not been returned yet. */
   private ByteBuffer unsent;
 
-  EventSnapshot(EventState state, CheckpointPiece index, Runnable onClose) {
-    this.index = index;
+  EventSnapshot(List<CheckpointPiece> pieces, Runnable onClose) {
+    this.pieces = pieces.iterator();
     this.onClose = onClose;
-    unsent = ByteBuffer.allocate(12).putInt(FORMAT).putLong(state.nextPosition()).flip();
-    pieces = state.checkpoint();
+    unsent = ByteBuffer.allocate(4).putInt(FORMAT).flip();
   }
 
   @Override
@@ -60,8 +55,8 @@ final class EventSnapshot implements StateMachine.Snapshot {
       } else if (nextPart < piece.parts()) {
         unsent = piece.part().apply(nextPart++);
       } else if (pieces.hasNext()) {
-        piece = index == null ? pieces.next() : index;
-        index = null;
+        piece = pieces.next();
+
         nextPart = 0;
         unsent = ByteBuffer.allocate(4).putInt(piece.length()).flip();
       } else {
@@ -79,7 +74,7 @@ final class EventSnapshot implements StateMachine.Snapshot {
 
   @Override
   public void close() {
-    index = null;
+
     unsent = EMPTY;
     piece = NO_PIECE;
     pieces = List.<CheckpointPiece>of().iterator();
@@ -88,24 +83,22 @@ final class EventSnapshot implements StateMachine.Snapshot {
 
   // ---- restoring
 
-  /** Restores the index and the given state, which must be empty. */
-  static void restore(InputStream from, EventState state, IndexSink index) throws IOException {
+  /** Restores a state, a table and an index, which must be empty. */
+  static void restore(InputStream from, EventState state, EventTable table, EventIndex index)
+      throws IOException {
     DataInputStream in = new DataInputStream(new BufferedInputStream(from, 1 << 16));
     int format = in.readInt();
     if (format != FORMAT) {
       throw new ReplayNeededException(
           "the checkpoint has format " + format + ", but this release reads only format " + FORMAT);
     }
-    long events = in.readLong();
-    ByteBuffer captured = piece(in);
     try {
-      for (int piece = 0; piece < EventState.pieces(); piece++) {
-        state.restore(piece, piece(in));
-      }
+      state.restore(piece(in));
+      table.restore(piece(in));
     } catch (DecodeException e) {
       throw new ReplayNeededException("the checkpoint is unusable: " + e.getMessage());
     }
-    if (!index.restore(events, captured)) {
+    if (!index.restore(state.nextPosition(), piece(in))) {
       throw new ReplayNeededException("the index on disk is corrupt or incomplete");
     }
   }

@@ -2,7 +2,6 @@ package dev.trimaran.events.node.memory;
 
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.memory.MemoryAccount;
-import dev.trimaran.base.memory.MemoryPlan;
 import dev.trimaran.base.memory.MemoryPool;
 import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.base.memory.Reservation;
@@ -13,18 +12,18 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Measures the event store's data in memory, and decides whether a new command may add to it. This
- * class is thread-safe.
+ * Decides whether a command may add to the data that members keep in memory. This class is
+ * thread-safe.
  *
- * <p><em>Tables</em> grow with the history, and have a limit. <em>Windows</em>, such as the recent
- * IDs and the open index segment, have a bounded size but grow with every append, so they are never
- * a reason for a rejection. Committed commands are always applied. Every member proposes commands,
- * so every member enforces the lowest limit in the cluster.
+ * <p>Every member keeps the encryption keys and the consumer groups in memory. A <em>legacy</em>
+ * member, which runs release 0.6.0, also keeps all streams and tags there. Committed commands are
+ * always applied, and every member proposes commands, so every member enforces the lowest limit in
+ * the cluster.
  *
  * <p>A deletion frees no memory, but needs some. Deletions and system streams therefore have a
  * reserve beyond the limit. It counts from the start of the process, so that a store that was
@@ -34,39 +33,42 @@ public final class TableMemory {
 
   private static final Logger LOG = LoggerFactory.getLogger(TableMemory.class);
 
-  /** The usual maximum size of the windows. They get at most half of the share. */
-  private static final long WINDOW_BYTES = 7L << 20;
+  /** The part of the share that is left to the buffers, unless that is more than half. */
+  private static final long BUFFER_BYTES = 7L << 20;
 
   /**
    * The state of a member.
    *
    * @param roomBytes by how much its tables may grow; negative if they exceed the limit
-   * @param isExhausted whether even the index of further events would endanger the member
+   * @param isExhausted whether even the index of further events would endanger a legacy member
    */
-  public record Report(long limitBytes, long roomBytes, boolean isExhausted) {}
+  public record Report(long limitBytes, long roomBytes, boolean isExhausted, boolean isLegacy) {
+
+    /** The state of a member before release 0.6.0. */
+    public static final Report UNLIMITED = new Report(Long.MAX_VALUE, Long.MAX_VALUE, false, false);
+  }
+
+  /**
+   * Another member.
+   *
+   * @param maxLegacyBytes the {@link #legacyBytes} at which a legacy member is full
+   */
+  private record Peer(String name, Report report, long maxLegacyBytes) {}
 
   private final MemoryAccount account;
   private final MemoryPool pool;
   private final long limitBytes;
   private final long reserveBytes;
-  private final Map<NodeId, Report> peers = new HashMap<>();
+  private final Map<NodeId, Peer> peers = new HashMap<>();
+  private volatile boolean hasLegacyMember;
 
-  /** The combination of the worst values in {@link #peers}. */
-  private Report worstPeer = new Report(Long.MAX_VALUE, Long.MAX_VALUE, false);
-
-  /** The part of the pool that is not tables. */
-  private long windowBytes;
+  private volatile long legacyStreamBytes;
+  private volatile long legacyOtherBytes;
 
   /** The growth of the admitted commands that have not been applied yet. */
   private long pendingBytes;
 
-  /** The terms of full index segments, which are freed as soon as their files are written. */
-  private long sealingBytes;
-
   private long usedReserveBytes;
-
-  /** The terms that the open index segment has received beyond the limit. */
-  private long extraTermBytes;
 
   private boolean hasWarned;
 
@@ -74,7 +76,7 @@ public final class TableMemory {
     this.account = account;
     this.pool = account.pool(Purpose.EVENT_DATA);
     long share = account.plan().eventBytes();
-    this.limitBytes = Math.max(share - WINDOW_BYTES, share / 2);
+    this.limitBytes = Math.max(share - BUFFER_BYTES, share / 2);
     this.reserveBytes = account.plan().workBytes() / 8;
   }
 
@@ -87,87 +89,83 @@ public final class TableMemory {
     return account;
   }
 
-  /** The memory of one data structure. */
-  public final class Gauge implements AutoCloseable {
-
-    private final Reservation reservation = pool.newReservation();
-    private long ownWindowBytes;
-
-    private Gauge() {}
-
-    public void set(long tables, long windows) {
-      synchronized (TableMemory.this) {
-        reservation.set(tables + windows);
-        long counted = Math.min(windows, reservation.bytes()); // nothing once it is closed
-        windowBytes += counted - ownWindowBytes;
-        ownWindowBytes = counted;
-        if (tableBytes() > limitBytes) {
-          warnOnce();
-        }
-      }
-    }
-
-    @Override
-    public void close() {
-      synchronized (TableMemory.this) {
-        set(0, 0);
-        reservation.close();
-      }
-    }
+  /** Returns a reservation for data that counts toward the limit. */
+  public Reservation newReservation() {
+    return pool.newReservation();
   }
 
-  public Gauge newGauge() {
-    return new Gauge();
+  /**
+   * Records the memory that a legacy member needs for the applied entries.
+   *
+   * @param streamBytes the exact part
+   * @param otherBytes an upper bound for the rest, which never decreases
+   */
+  public void setLegacyBytes(long streamBytes, long otherBytes) {
+    legacyStreamBytes = streamBytes;
+    legacyOtherBytes = otherBytes;
   }
 
-  public synchronized long tableBytes() {
-    return pool.usedBytes() - windowBytes;
-  }
-
-  public synchronized void onSegmentStarted() {
-    extraTermBytes = 0;
-  }
-
-  public synchronized void setSealingBytes(long bytes) {
-    sealingBytes = bytes;
+  private long legacyBytes() {
+    return pool.usedBytes() + legacyStreamBytes + legacyOtherBytes;
   }
 
   // ---- members
 
-  public synchronized Report report() {
-    long room = limitBytes - tableBytes();
-    MemoryPlan plan = account.plan();
-    long excess = account.usedBytes(Purpose.Kind.DATA) - plan.dataBytes();
-    return new Report(limitBytes, room, -room > 2 * reserveBytes && excess > plan.workBytes() / 2);
+  public Report report() {
+    return new Report(limitBytes, limitBytes - pool.usedBytes(), false, false);
   }
 
-  public synchronized void onReport(NodeId member, Report report) {
-    peers.put(member, report);
-    combineReports();
+  /** Returns whether commands with events need {@link #admit}. */
+  public boolean hasLegacyMember() {
+    return hasLegacyMember;
   }
 
-  /** Keeps only the limit of a member that does not respond, because it will have to catch up. */
-  public synchronized void onSilence(NodeId member) {
-    peers.computeIfPresent(
-        member, (unused, last) -> new Report(last.limitBytes, Long.MAX_VALUE, false));
-    combineReports();
+  /** Each report corrects the upper bound, which then has to cover only the growth since. */
+  public synchronized void onReport(NodeId member, String name, Report report) {
+    // A member that is catching up reports too much room.
+    long room =
+        Math.min(report.roomBytes, report.limitBytes - pool.usedBytes() - legacyStreamBytes);
+    peers.put(member, new Peer(name, report, report.isLegacy ? legacyBytes() + room : 0));
+    onPeersChanged();
+  }
+
+  /**
+   * Keeps the limit of a member that does not respond, because it will have to catch up. A member
+   * that has not responded since this node started is assumed to have this node's limit.
+   *
+   * @param mayBeLegacy whether the member last started with a release before 0.7.0
+   */
+  public synchronized void onSilence(NodeId member, String name, boolean mayBeLegacy) {
+    Peer last =
+        peers.getOrDefault(
+            member, new Peer(name, new Report(limitBytes, 0, false, true), limitBytes));
+    var report =
+        new Report(
+            last.report.limitBytes, Long.MAX_VALUE, false, mayBeLegacy && last.report.isLegacy);
+    peers.put(member, new Peer(name, report, last.maxLegacyBytes));
+    onPeersChanged();
   }
 
   public synchronized void retainMembers(Predicate<NodeId> isRetained) {
     peers.keySet().removeIf(isRetained.negate());
-    combineReports();
+    onPeersChanged();
   }
 
-  private void combineReports() {
-    worstPeer =
-        new Report(
-            peers.values().stream().mapToLong(Report::limitBytes).min().orElse(Long.MAX_VALUE),
-            peers.values().stream().mapToLong(Report::roomBytes).min().orElse(Long.MAX_VALUE),
-            peers.values().stream().anyMatch(Report::isExhausted));
+  private void onPeersChanged() {
+    hasLegacyMember = peers.values().stream().anyMatch(peer -> peer.report.isLegacy);
   }
 
-  private long roomBytes() {
-    return Math.min(Math.min(limitBytes, worstPeer.limitBytes) - tableBytes(), worstPeer.roomBytes);
+  private long roomBytes(Peer peer) {
+    return peer.report.isLegacy
+        ? peer.maxLegacyBytes - legacyBytes()
+        : Math.min(peer.report.roomBytes, peer.report.limitBytes - pool.usedBytes());
+  }
+
+  /** Returns the member with the least room, which may be this node. */
+  private Peer fullest() {
+    return Stream.concat(Stream.of(new Peer("this node", report(), 0)), peers.values().stream())
+        .min(Comparator.comparingLong(this::roomBytes))
+        .orElseThrow();
   }
 
   // ---- admission
@@ -197,20 +195,6 @@ public final class TableMemory {
   }
 
   /**
-   * Admits a command without an exact estimate, or returns null if the limit is too near for that.
-   */
-  public synchronized @Nullable Grant tryAdmit(long upperBoundBytes) {
-    return pendingBytes + upperBoundBytes <= (roomBytes() - sealingBytes) / 8
-        ? new Grant(upperBoundBytes, 0)
-        : null;
-  }
-
-  /** Returns a growth above which {@link #admit} rejects every command. */
-  public synchronized long maxGrowthBytes() {
-    return Math.max(roomBytes(), 2 * reserveBytes);
-  }
-
-  /**
    * Admits a command.
    *
    * @param isEssential whether the command writes only tombstones, metadata or system streams
@@ -218,16 +202,17 @@ public final class TableMemory {
    * @throws RaftException if the command may fit after the commands in progress
    */
   public synchronized Grant admit(Growth growth, boolean isEssential) {
-    long room = roomBytes();
+    Peer fullest = fullest();
+    long room = roomBytes(fullest);
     long bytes = growth.total();
     // The other members admit commands at the same time.
-    long ownRoom = (room - sealingBytes) / (pendingBytes == 0 ? 1 : peers.size() + 1);
+    long ownRoom = room / (pendingBytes == 0 ? 1 : peers.size() + 1);
     if (pendingBytes + bytes <= ownRoom) {
       return new Grant(bytes, 0);
     }
-    boolean isStopped = !isEssential && (worstPeer.isExhausted || report().isExhausted);
-    if (!isStopped && fitsReserve(growth, isEssential)) {
-      extraTermBytes += growth.terms();
+    boolean isStopped =
+        !isEssential && peers.values().stream().anyMatch(peer -> peer.report.isExhausted);
+    if (!isStopped && fitsReserve(growth)) {
       return new Grant(0, growth.system() + growth.deletion());
     }
     pool.countDenial();
@@ -236,40 +221,34 @@ public final class TableMemory {
           RaftException.Reason.OVERLOADED,
           "concurrent appends need the rest of the memory for event_data; try again");
     }
-    warnOnce();
-    throw new StoreFullException(describeLimit());
+    String message = describeLimit(fullest);
+    if (!hasWarned) {
+      hasWarned = true;
+      LOG.warn("{}", message);
+    }
+    throw new StoreFullException(message);
   }
 
   /** System streams leave half of the reserve to deletions. */
-  private boolean fitsReserve(Growth growth, boolean isEssential) {
+  private boolean fitsReserve(Growth growth) {
     long reserve = growth.system() == 0 ? reserveBytes : reserveBytes / 2;
-    long termReserve = isEssential ? reserveBytes / 2 : reserveBytes / 4;
     return growth.ordinary() == 0
-        && growth.system() + growth.deletion() <= Math.max(0, reserve - usedReserveBytes)
-        && growth.terms() <= Math.max(0, termReserve - extraTermBytes);
+        && growth.system() + growth.deletion() <= Math.max(0, reserve - usedReserveBytes);
   }
 
-  private void warnOnce() {
-    if (!hasWarned) {
-      hasWarned = true;
-      LOG.warn("{}", describeLimit());
-    }
-  }
-
-  private String describeLimit() {
-    String member =
-        peers.entrySet().stream()
-            .filter(peer -> peer.getValue().limitBytes < limitBytes)
-            .min(Comparator.comparingLong(peer -> peer.getValue().limitBytes))
-            .map(peer -> peer.getKey().toString())
-            .orElse("this node");
-    return "the event store rejects writes that add too much to its tables of streams,"
-        + " event types, tags and encryption keys: they use "
-        + (tableBytes() >> 10)
-        + " KiB, and the memory for event_data on "
-        + member
-        + " limits them to "
-        + (Math.min(limitBytes, worstPeer.limitBytes) >> 10)
-        + " KiB; restart the nodes with a larger heap";
+  private static String describeLimit(Peer peer) {
+    String limit =
+        "the memory for event_data on "
+            + peer.name
+            + " is limited to "
+            + (peer.report.limitBytes >> 10)
+            + " KiB";
+    return peer.report.isLegacy
+        ? "the event store rejects new streams, event types, tags and encryption keys, because release 0.6.0 keeps them in memory, and "
+            + limit
+            + "; upgrade that member, or remove it"
+        : "the event store rejects new encryption keys, because "
+            + limit
+            + "; restart the nodes with a larger heap";
   }
 }

@@ -1,6 +1,6 @@
 /**
- * The event store's part of the node's memory account: the limit for its tables, its caches, and
- * the temporary memory of its writers. See {@code docs/internals/events.md}.
+ * The event store's part of the node's memory account: the limit for its encryption keys, its
+ * caches, and the temporary memory of its writers. See {@code docs/internals/events.md}.
  */
 @NullMarked
 package dev.trimaran.events.node.memory;

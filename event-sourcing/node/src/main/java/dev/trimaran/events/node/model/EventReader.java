@@ -63,10 +63,10 @@ public interface EventReader {
   }
 
   /** Returns the current state of a stream, without disk access. */
-  StreamState state(String stream);
+  StreamState state(String stream) throws IOException;
 
   /** Returns the limits in a stream's current metadata, without disk access. */
-  StreamMetadata metadata(String stream);
+  StreamMetadata metadata(String stream) throws IOException;
 
   /**
    * Reads {@code $all}. Deleted events whose data has already been removed from disk are omitted.

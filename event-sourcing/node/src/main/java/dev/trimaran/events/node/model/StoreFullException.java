@@ -1,8 +1,8 @@
 package dev.trimaran.events.node.model;
 
 /**
- * Thrown when a command is not written because the event store's tables would exceed their memory
- * limit. The tables do not shrink, so clients should not retry the command.
+ * Thrown when a command is not written because a member has no memory for it; see {@code
+ * TableMemory}. Like a full disk, this lasts until an operator makes room.
  */
 public final class StoreFullException extends RuntimeException {
 

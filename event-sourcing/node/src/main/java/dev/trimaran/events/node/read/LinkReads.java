@@ -146,7 +146,7 @@ final class LinkReads {
     if (view.next() == 0) {
       return 0;
     }
-    int number = (int) (Math.min(position, view.next() - 1) / view.segmentEvents());
+    int number = view.numberAt(Math.min(position, view.next() - 1));
     return counts.countsBefore(view, term)[number]
         + view.segments().get(number).rank(term, position);
   }

@@ -35,7 +35,7 @@ public final class LogEventReader implements EventReader, LinkReader, QueryReade
   private final LongSupplier nowMillis;
   private final Shared shared;
 
-  private record Shared(EventFetcher fetcher, LastReadPositions lastRead, TermCounts counts) {}
+  private record Shared(EventFetcher fetcher, TermCounts counts) {}
 
   /**
    * Creates a reader.
@@ -47,10 +47,7 @@ public final class LogEventReader implements EventReader, LinkReader, QueryReade
     this(
         index,
         heads,
-        new Shared(
-            new EventFetcher(index, log),
-            new LastReadPositions(index.caches().newReaderCache()),
-            new TermCounts(index.caches().newReaderCache())),
+        new Shared(new EventFetcher(index, log), new TermCounts(index.caches().newReaderCache())),
         nowMillis);
   }
 
@@ -60,24 +57,21 @@ public final class LogEventReader implements EventReader, LinkReader, QueryReade
     this.index = index;
     this.heads = heads;
     this.all = new AllReads(fetcher);
-    this.byStream = new StreamReads(index, heads, fetcher, nowMillis, shared.lastRead);
+    this.byStream = new StreamReads(index, heads, fetcher, nowMillis);
     this.links = new LinkReads(fetcher, shared.counts);
-    this.queries = new QueryReads(fetcher);
+    this.queries = new QueryReads(fetcher, heads);
     this.nowMillis = nowMillis;
   }
 
   @Override
   public EventReader withoutPayloads() {
     return new LogEventReader(
-        index,
-        heads,
-        new Shared(shared.fetcher.withoutPayloads(), shared.lastRead, shared.counts),
-        nowMillis);
+        index, heads, new Shared(shared.fetcher.withoutPayloads(), shared.counts), nowMillis);
   }
 
   @Override
   public MemoryPool callMemory() {
-    return index.tables().account().pool(Purpose.EVENT_CALLS);
+    return index.account().pool(Purpose.EVENT_CALLS);
   }
 
   @Override
@@ -103,12 +97,12 @@ public final class LogEventReader implements EventReader, LinkReader, QueryReade
   }
 
   @Override
-  public StreamState state(String stream) {
+  public StreamState state(String stream) throws IOException {
     return heads.head(stream).state();
   }
 
   @Override
-  public StreamMetadata metadata(String stream) {
+  public StreamMetadata metadata(String stream) throws IOException {
     return heads.head(stream).metadata();
   }
 
@@ -149,7 +143,7 @@ public final class LogEventReader implements EventReader, LinkReader, QueryReade
   }
 
   @Override
-  public boolean isVisible(RecordedEvent event) {
+  public boolean isVisible(RecordedEvent event) throws IOException {
     return byStream.isVisible(event);
   }
 

@@ -1,11 +1,13 @@
 package dev.trimaran.events.node.read;
 
+import dev.trimaran.events.core.condition.TaggedEvents;
 import dev.trimaran.events.core.index.Matches;
 import dev.trimaran.events.core.index.Segment;
 import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.EventQuery;
 import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamNames;
+import dev.trimaran.events.node.model.Heads;
 import dev.trimaran.events.node.model.QueryReader.MatchPage;
 import dev.trimaran.events.node.model.ReadMeter;
 import dev.trimaran.events.node.storage.IndexView;
@@ -14,7 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Reads the events that match a query, by searching the index one segment at a time. */
+/** Reads the events that match a query, by searching the index segments that the table names. */
 final class QueryReads {
 
   private static final int MAX_PAGE_EVENTS = 4096;
@@ -29,8 +31,10 @@ final class QueryReads {
   private static final int BYTES_PER_TERM = 384;
 
   private final EventFetcher fetcher;
+  private final TaggedEvents<IOException> table;
 
-  QueryReads(EventFetcher fetcher) {
+  QueryReads(EventFetcher fetcher, Heads heads) {
+    this.table = new TaggedEvents<>(heads.keys(), heads);
     this.fetcher = fetcher;
   }
 
@@ -89,13 +93,13 @@ final class QueryReads {
     }
   }
 
-  private static MatchedPositions search(IndexView view, QueryRequest request, long from)
+  private MatchedPositions search(IndexView view, QueryRequest request, long from)
       throws IOException {
     int step = request.direction == Direction.FORWARDS ? 1 : -1;
     long[] positions = new long[16];
     int max = Math.min(request.maxEvents, MAX_PAGE_EVENTS);
     int count = 0;
-    long next = from;
+    long next = skip(view, request, from);
     for (int i = 0; i < MAX_SEGMENTS && next >= 0 && next < view.next(); i++) {
       Segment<IOException> segment = view.segmentAt(next);
       var matches = new Matches<>(segment, request.query, request.direction);
@@ -112,11 +116,31 @@ final class QueryReads {
         match = matches.next(match + step);
       }
       next =
-          step > 0
-              ? Math.min(segment.first() + view.segmentEvents(), view.next())
-              : segment.first() - 1;
+          skip(
+              view, request, step > 0 ? Math.min(segment.end(), view.next()) : segment.first() - 1);
     }
     return new MatchedPositions(Arrays.copyOf(positions, count), next);
+  }
+
+  /**
+   * Returns the nearest position that may match, or the end of the view. The newest segment is in
+   * memory, so searching it is cheaper than asking the table.
+   */
+  private long skip(IndexView view, QueryRequest request, long from) throws IOException {
+    List<EventQuery.Item> items = request.query.items();
+    if (from < 0 || from >= view.segments().getLast().first() || items.isEmpty()) {
+      return from;
+    }
+    long nearest = TaggedEvents.NONE;
+    for (EventQuery.Item item : items) {
+      long found = item.isEmpty() ? from : table.skip(item, from, request.direction);
+      if (found != TaggedEvents.NONE && view.numberAt(found) == view.numberAt(from)) {
+        return from;
+      }
+      nearest = TaggedEvents.nearer(nearest, found, request.direction);
+    }
+    boolean isAtEnd = nearest == TaggedEvents.NONE && request.direction == Direction.FORWARDS;
+    return isAtEnd ? view.next() : Math.min(nearest, view.next());
   }
 
   private static List<RecordedEvent> events(List<FetchedEvent> fetched) {

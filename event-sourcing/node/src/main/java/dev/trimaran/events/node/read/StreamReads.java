@@ -1,13 +1,15 @@
 package dev.trimaran.events.node.read;
 
+import dev.trimaran.events.core.index.Candidates;
 import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamMetadata;
 import dev.trimaran.events.core.model.StreamNames;
 import dev.trimaran.events.core.model.StreamState;
+import dev.trimaran.events.core.stream.StreamRow;
+import dev.trimaran.events.core.stream.Streams.Head;
 import dev.trimaran.events.node.model.EventReader.StreamPage;
 import dev.trimaran.events.node.model.Heads;
-import dev.trimaran.events.node.model.Heads.Head;
 import dev.trimaran.events.node.storage.EventIndex;
 import dev.trimaran.events.node.storage.IndexView;
 import java.io.IOException;
@@ -32,20 +34,13 @@ final class StreamReads {
   private final Heads heads;
   private final EventFetcher fetcher;
   private final LongSupplier nowMillis;
-  private final LastReadPositions lastRead;
 
   /**
    * Creates a reader.
    *
    * @param nowMillis the wall clock, in milliseconds since 1970
    */
-  StreamReads(
-      EventIndex index,
-      Heads heads,
-      EventFetcher fetcher,
-      LongSupplier nowMillis,
-      LastReadPositions lastRead) {
-    this.lastRead = lastRead;
+  StreamReads(EventIndex index, Heads heads, EventFetcher fetcher, LongSupplier nowMillis) {
     this.index = index;
     this.heads = heads;
     this.fetcher = fetcher;
@@ -67,9 +62,8 @@ final class StreamReads {
     IndexView view = index.view();
     StreamMetadata metadata = head.metadata();
     long oldest = oldest(metadata);
-    long first =
-        firstUnexpired(view, request.stream, metadata.first(state.revision()), state, oldest);
-    VisibleRange visible = new VisibleRange(first, state, oldest);
+    long first = firstUnexpired(view, head.row(), metadata.first(state.revision()), state, oldest);
+    VisibleRange visible = new VisibleRange(head.row(), first, state, oldest);
     return switch (request.direction) {
       case FORWARDS -> forwards(view, request, visible);
       case BACKWARDS -> backwards(view, request, visible);
@@ -78,12 +72,12 @@ final class StreamReads {
 
   /** Reads the last metadata event of a stream, even if the stream is permanently deleted. */
   StreamPage readMetadataEvent(String stream) throws IOException {
-    StreamState state = heads.metadataStreamState(stream);
+    StreamRow row = heads.row(StreamNames.metadataOf(stream));
+    StreamState state = row.state();
     List<RecordedEvent> events = new ArrayList<>(1);
     if (state.kind() == StreamState.Kind.LIVE) {
       long last = state.revision();
-      FetchedEvent found =
-          new Page(index.view(), StreamNames.metadataOf(stream), last, last).first();
+      FetchedEvent found = new Page(index.view(), row, last, last).first();
       if (found != null && !found.scavenged()) {
         events.add(found.event());
       }
@@ -97,14 +91,14 @@ final class StreamReads {
     if (!hasRevision(head, revision)) {
       return null;
     }
-    Page page = new Page(index.view(), stream, revision, revision);
+    Page page = new Page(index.view(), head.row(), revision, revision);
     FetchedEvent found = page.first();
     return found == null || found.scavenged() || isExpired(found, oldest(head.metadata()))
         ? null
         : found.event();
   }
 
-  boolean isVisible(RecordedEvent event) {
+  boolean isVisible(RecordedEvent event) throws IOException {
     Head head = heads.head(event.stream());
     return hasRevision(head, event.revision()) && event.created() >= oldest(head.metadata());
   }
@@ -122,7 +116,7 @@ final class StreamReads {
    * @param first the first visible revision
    * @param oldest the earliest visible creation time, in milliseconds since 1970
    */
-  private record VisibleRange(long first, StreamState state, long oldest) {
+  private record VisibleRange(StreamRow row, long first, StreamState state, long oldest) {
 
     StreamPage page(List<RecordedEvent> events, long next, boolean end) {
       return new StreamPage(state, events, next, first, end);
@@ -137,7 +131,7 @@ final class StreamReads {
       return visible.page(List.of(), Math.max(request.from, last + 1), true);
     }
     long high = Math.min(last, low + Math.min(request.maxEvents, MAX_PAGE_EVENTS) - 1);
-    Page page = new Page(view, request.stream, low, high);
+    Page page = new Page(view, visible.row, low, high);
     List<RecordedEvent> events = new ArrayList<>();
     long next = low;
     for (FetchedEvent item : page.fetch(0, page.size(), new PageBudget(request.maxBytes))) {
@@ -160,7 +154,7 @@ final class StreamReads {
       return visible.page(List.of(), NONE, true);
     }
     long low = Math.max(visible.first, high - Math.min(request.maxEvents, MAX_PAGE_EVENTS) + 1);
-    Page page = new Page(view, request.stream, low, high);
+    Page page = new Page(view, visible.row, low, high);
     List<RecordedEvent> events = new ArrayList<>();
     long next = high;
     var budget = new PageBudget(request.maxBytes);
@@ -185,7 +179,7 @@ final class StreamReads {
    * finds the result without reading every expired event.
    */
   private long firstUnexpired(
-      IndexView view, String stream, long first, StreamState state, long oldest)
+      IndexView view, StreamRow stream, long first, StreamState state, long oldest)
       throws IOException {
     long position = view.expiredBefore(oldest);
     long low = first;
@@ -204,7 +198,7 @@ final class StreamReads {
     return low;
   }
 
-  private boolean isBefore(IndexView view, String stream, long revision, long position)
+  private boolean isBefore(IndexView view, StreamRow stream, long revision, long position)
       throws IOException {
     FetchedEvent item =
         new Page(fetcher.withoutPayloads(), view, stream, revision, revision).first();
@@ -228,17 +222,19 @@ final class StreamReads {
     private final StreamSearch search;
     private final long[] positions;
 
-    Page(IndexView view, String stream, long low, long high) throws IOException {
+    Page(IndexView view, StreamRow stream, long low, long high) throws IOException {
       this(fetcher, view, stream, low, high);
     }
 
-    Page(EventFetcher source, IndexView view, String stream, long low, long high)
+    Page(EventFetcher source, IndexView view, StreamRow stream, long low, long high)
         throws IOException {
       this.source = source;
       this.view = view;
-      this.stream = stream;
+      this.stream = stream.name();
       this.low = low;
-      this.search = new StreamSearch(view, index.hash(stream), low, high, lastRead.get(stream));
+      this.search =
+          new StreamSearch(
+              view, heads, stream, index.hash(stream.name()), new Candidates(low, high));
       this.positions = new long[(int) (high - low + 1)];
       for (int i = 0; i < positions.length; i++) {
         long[] found = published(low + i);
@@ -275,7 +271,7 @@ final class StreamReads {
       for (int i = end; complete && i < to; i++) {
         fetched.add(positions[i] == NONE ? null : findAfterCollision(low + i));
       }
-      remember(fetched);
+
       return fetched;
     }
 
@@ -306,15 +302,6 @@ final class StreamReads {
       long[] found = search.positionsOf(revision);
       boolean all = found.length == 0 || (found.length == 1 && found[0] < view.next());
       return all ? found : Arrays.stream(found).filter(item -> item < view.next()).toArray();
-    }
-
-    private void remember(List<@Nullable FetchedEvent> fetched) {
-      FetchedEvent last = fetched.isEmpty() ? null : fetched.getLast();
-      if (last != null) {
-        lastRead.set(
-            stream,
-            new LastReadPositions.ReadPosition(last.event().revision(), last.event().position()));
-      }
     }
   }
 }

@@ -2,50 +2,46 @@ package dev.trimaran.events.node.read;
 
 import dev.trimaran.events.core.index.Candidates;
 import dev.trimaran.events.core.index.Segment;
+import dev.trimaran.events.core.stream.StreamRow;
+import dev.trimaran.events.node.model.Heads;
 import dev.trimaran.events.node.storage.IndexView;
 import java.io.IOException;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Finds candidate positions for a range of a stream's revisions. The lookup uses the hash of the
- * stream name, so a candidate may belong to another stream. The search examines one index segment
- * at a time until every revision has a candidate. If a candidate turns out to be wrong, the caller
- * can continue the search with {@link #searchNextSegment}.
+ * Finds candidate positions for a range of a stream's revisions. The table names the spans that
+ * have those revisions, and the search examines their index segments until every revision has a
+ * candidate. The index uses a short hash of the stream name, so a candidate may belong to another
+ * stream. The caller can then continue the search with {@link #searchNextSegment}.
  */
 final class StreamSearch {
 
   private final IndexView view;
+  private final Heads heads;
+  private final StreamRow row;
   private final long hash;
   private final Candidates candidates;
-  private int segment;
-  private final int step;
+
+  /** The stream's last revision in the current span. */
+  private long spanRevision;
+
+  private long spanStart;
+
+  /** The positions from {@link #spanStart} to this position remain to be searched. */
+  private long position = -1;
 
   /**
    * Searches until every revision has a candidate or no segments remain.
    *
-   * @param hash the hash of the stream name
-   * @param lastRead where the stream was last read, which narrows the search
+   * @param hash the index's hash of the stream name
    */
-  StreamSearch(
-      IndexView view,
-      long hash,
-      long low,
-      long high,
-      LastReadPositions.@Nullable ReadPosition lastRead)
+  StreamSearch(IndexView view, Heads heads, StreamRow row, long hash, Candidates candidates)
       throws IOException {
     this.view = view;
+    this.heads = heads;
+    this.row = row;
     this.hash = hash;
-    this.candidates = new Candidates(low, high);
-    int newest = view.segments().size() - 1;
-    int near = lastRead == null ? newest : (int) (lastRead.position() / view.segmentEvents());
-    if (lastRead != null && low > lastRead.revision()) {
-      this.segment = near;
-      this.step = 1;
-    } else {
-      this.segment =
-          lastRead != null && high <= lastRead.revision() ? Math.min(near, newest) : newest;
-      this.step = -1;
-    }
+    this.candidates = candidates;
+    this.spanRevision = candidates.low() - 1;
     while (!candidates.isComplete() && searchNextSegment()) {}
   }
 
@@ -56,12 +52,18 @@ final class StreamSearch {
 
   /** Searches one more segment. Returns false if no segments remain. */
   boolean searchNextSegment() throws IOException {
-    if (segment < 0 || segment >= view.segments().size()) {
-      return false;
+    if (position < spanStart) {
+      if (spanRevision >= candidates.high()) {
+        return false;
+      }
+      StreamRow.SpanEnd end = row.spanEnd(spanRevision + 1, heads.keys(), heads);
+      spanRevision = end.revision();
+      position = end.position();
+      spanStart = heads.keys().spanStart(position);
     }
-    Segment<IOException> searched = view.segments().get(segment);
-    segment += step;
-    searched.find(hash, candidates);
+    Segment<IOException> segment = view.segments().get(view.numberAt(position));
+    segment.find(hash, candidates);
+    position = segment.first() - 1;
     return true;
   }
 }

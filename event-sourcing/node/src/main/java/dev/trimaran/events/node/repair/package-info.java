@@ -1,8 +1,8 @@
 /**
- * Repairs the index while the node is running. When an index segment file is corrupt, a second
- * state machine replays the log from its first entry and indexes only the events of that segment.
- * The replay takes as much CPU time as starting the node without a snapshot, and needs memory for a
- * second copy of the state of all streams.
+ * Repairs the index and the table while the node is running. A second state machine replays the log
+ * from its first entry into a scratch table. It either indexes the events of one damaged segment,
+ * or its table replaces the damaged table. The replay takes as much CPU time as starting the node
+ * without a snapshot.
  */
 @NullMarked
 package dev.trimaran.events.node.repair;

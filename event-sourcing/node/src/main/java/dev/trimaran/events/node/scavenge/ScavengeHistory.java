@@ -17,6 +17,7 @@ import dev.trimaran.events.node.model.EventWriter;
 import dev.trimaran.events.node.model.Heads;
 import dev.trimaran.events.node.model.LinkReader.Link;
 import dev.trimaran.events.node.model.LinkTarget;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -138,9 +139,15 @@ public final class ScavengeHistory {
     if (now < notBefore) {
       return notBefore;
     }
+    EventCommand command;
+    try {
+      command = command(waiting.element());
+    } catch (IOException e) {
+      return now + RETRY_NANOS; // The table is being repaired.
+    }
     writing = true;
     writer
-        .write(command(waiting.element()))
+        .write(command)
         .whenComplete((result, failure) -> {
           outcomes.add(failure == null && result instanceof CommandResult.Written);
           wake.run();
@@ -153,7 +160,7 @@ public final class ScavengeHistory {
    * that the event is expected to receive, so the append must fail if another event takes that
    * revision first.
    */
-  private EventCommand command(PendingEvent note) {
+  private EventCommand command(PendingEvent note) throws IOException {
     String stream = HISTORY_STREAM + "-" + Scavenger.text(note.scavengeId);
     long last = heads.head(stream).state().revision();
     var link = new LinkTarget(stream, last + 1);

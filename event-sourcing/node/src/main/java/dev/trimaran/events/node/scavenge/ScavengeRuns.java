@@ -11,14 +11,13 @@ import dev.trimaran.events.core.model.ExpectedRevision;
 import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.ScavengePoint;
 import dev.trimaran.events.core.model.StreamAppend;
-import dev.trimaran.events.core.state.Scavenge;
 import dev.trimaran.events.node.model.EventWriter;
 import dev.trimaran.events.node.model.Heads;
 import dev.trimaran.events.node.model.ScavengeStatus;
 import dev.trimaran.events.node.model.Scavenging;
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 
 /**
  * Starts and stops scavenges, which free the disk space of deleted and expired events. It does so
@@ -31,24 +30,15 @@ public final class ScavengeRuns implements Scavenging {
   private static final int MAX_ATTEMPTS = 5;
 
   private final Scavenger scavenger;
-  private final Supplier<Scavenge> latest;
+
   private final Heads heads;
   private final EventWriter writer;
   private final World world;
 
-  /**
-   * Creates the controller.
-   *
-   * @param latest supplies the latest scavenge in the log
-   */
-  public ScavengeRuns(
-      Scavenger scavenger,
-      Supplier<Scavenge> latest,
-      Heads heads,
-      EventWriter writer,
-      World world) {
+  public ScavengeRuns(Scavenger scavenger, Heads heads, EventWriter writer, World world) {
+
     this.scavenger = scavenger;
-    this.latest = latest;
+
     this.heads = heads;
     this.writer = writer;
     this.world = world;
@@ -65,8 +55,13 @@ public final class ScavengeRuns implements Scavenging {
   }
 
   private CompletableFuture<Run> startAsync(int attempts) {
-    long last = last();
-    ScavengePoint point = latest.get().point();
+    long last;
+    try {
+      last = last();
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+    ScavengePoint point = heads.scavenges().latest();
     if (scavenger.isRunning(point)) {
       return CompletableFuture.completedFuture(new Run(Scavenger.text(point.id()), false));
     }
@@ -96,8 +91,13 @@ public final class ScavengeRuns implements Scavenging {
   }
 
   private CompletableFuture<Boolean> stopAsync(String id, int attempts) {
-    long last = last();
-    ScavengePoint point = latest.get().point();
+    long last;
+    try {
+      last = last();
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+    ScavengePoint point = heads.scavenges().latest();
     if (attempts == 0 || !scavenger.isRunning(point) || !Scavenger.text(point.id()).equals(id)) {
       return CompletableFuture.completedFuture(false);
     }
@@ -111,7 +111,7 @@ public final class ScavengeRuns implements Scavenging {
    * latest scavenge point, and use the result as the expected revision of the next write. That
    * write is then rejected if another scavenge point has been written in the meantime.
    */
-  private long last() {
+  private long last() throws IOException {
     return heads.head(ScavengePoint.STREAM).state().revision();
   }
 

@@ -8,7 +8,7 @@ import dev.trimaran.base.port.Poller;
 import dev.trimaran.base.port.World;
 import dev.trimaran.events.core.model.EventId;
 import dev.trimaran.events.core.model.ScavengePoint;
-import dev.trimaran.events.core.state.Scavenge;
+import dev.trimaran.events.node.model.Heads;
 import dev.trimaran.events.node.model.ScavengeStatus;
 import dev.trimaran.events.node.storage.EventIndex;
 import dev.trimaran.events.node.storage.IndexView;
@@ -24,7 +24,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,13 +53,11 @@ public final class Scavenger implements Poller {
   /**
    * The dependencies of the scavenger.
    *
-   * @param latest supplies the latest scavenge in the log. The supplier must not lag behind {@code
-   *     index}
    * @param failed called if writing or syncing a file fails, in which case the node must stop
    */
   public record ScavengerContext(
       World world,
-      Supplier<Scavenge> latest,
+      Heads heads,
       EventIndex index,
       LogRewriter log,
       LogReader reader,
@@ -163,8 +160,7 @@ public final class Scavenger implements Poller {
   }
 
   private long work(long now) {
-    Scavenge latest = context.latest().get();
-    ScavengePoint point = latest.point();
+    ScavengePoint point = context.heads().scavenges().latest();
     if (working || point.revision() < 0) {
       return IDLE;
     }
@@ -184,10 +180,10 @@ public final class Scavenger implements Poller {
       }
       FullSegment next = next();
       if (next != null) {
-        rewrite(next, latest);
+        rewrite(next);
         return IDLE;
       }
-      if (mustSeal(latest)) {
+      if (mustSeal()) {
         seal();
         return IDLE;
       }
@@ -270,12 +266,12 @@ public final class Scavenger implements Poller {
     listed = UNKNOWN;
   }
 
-  private boolean mustSeal(Scavenge latest) throws IOException {
+  private boolean mustSeal() throws IOException {
     var active = new ActiveSegment(progress.entry() + 1, pointEntry);
     if (progress.ended() || !active.hasErasure(context.index().view())) {
       return false;
     }
-    try (SegmentCleaner cleaner = newCleaner(active.firstEntry(), latest)) {
+    try (SegmentCleaner cleaner = newCleaner(active.firstEntry())) {
       return active.hasRemovedEvent(context.reader(), cleaner);
     }
   }
@@ -298,16 +294,16 @@ public final class Scavenger implements Poller {
         });
   }
 
-  private SegmentCleaner newCleaner(long firstEntry, Scavenge latest) throws IOException {
-    MemoryPool pool = context.index().tables().account().pool(Purpose.EVENT_CALLS);
-    return new SegmentCleaner(context.index().view(), latest.removed(), throttle, firstEntry, pool);
+  private SegmentCleaner newCleaner(long firstEntry) throws IOException {
+    MemoryPool pool = context.index().account().pool(Purpose.EVENT_CALLS);
+    return new SegmentCleaner(context.index().view(), context.heads(), throttle, firstEntry, pool);
   }
 
-  private void rewrite(FullSegment segment, Scavenge latest) throws IOException {
+  private void rewrite(FullSegment segment) throws IOException {
     working = true;
     publishStatus(state(), "");
     long startNanos = clock.nanoTime();
-    SegmentCleaner cleaner = newCleaner(segment.firstIndex(), latest);
+    SegmentCleaner cleaner = newCleaner(segment.firstIndex());
     CompletableFuture<Long> rewritten;
     try (cleaner) {
       rewritten = context.log().start(segment.number(), cleaner);

@@ -7,6 +7,7 @@ import dev.trimaran.base.memory.Reservation;
 import dev.trimaran.events.core.codec.ScavengedCommand;
 import dev.trimaran.events.core.index.EventLocations;
 import dev.trimaran.events.core.stream.ScavengedEvents;
+import dev.trimaran.events.node.model.Heads;
 import dev.trimaran.events.node.storage.IndexView;
 import dev.trimaran.raft.core.model.Entry;
 import dev.trimaran.raft.node.LogReader;
@@ -30,7 +31,7 @@ final class SegmentCleaner implements UnaryOperator<Entry>, AutoCloseable {
   private static final int MAX_UNRESERVED_BYTES = 4 << 20;
 
   private final IndexView view;
-  private final ScavengedEvents removed;
+  private final Heads heads;
   private final ScavengeThrottle throttle;
   private final MemoryPool pool;
 
@@ -41,22 +42,23 @@ final class SegmentCleaner implements UnaryOperator<Entry>, AutoCloseable {
   private @Nullable EventLocations cached;
   private boolean changed;
 
+  /** The selection of the latest stream, because consecutive events often share their stream. */
+  private @Nullable ScavengedEvents selection;
+
+  private String selectedStream = "";
+
   /**
    * Creates a cleaner for one segment.
    *
    * @param firstEntry the index of the segment's first entry
    */
   SegmentCleaner(
-      IndexView view,
-      ScavengedEvents removed,
-      ScavengeThrottle throttle,
-      long firstEntry,
-      MemoryPool pool)
+      IndexView view, Heads heads, ScavengeThrottle throttle, long firstEntry, MemoryPool pool)
       throws IOException {
     this.pool = pool;
     this.memory = pool.newReservation();
     this.view = view;
-    this.removed = removed;
+    this.heads = heads;
     this.throttle = throttle;
     this.position = firstOf(firstEntry);
   }
@@ -109,7 +111,7 @@ final class SegmentCleaner implements UnaryOperator<Entry>, AutoCloseable {
           ScavengedCommand.of(
               LogReader.command(entry),
               (number, stream, created) ->
-                  removed.isRemoved(stream, revision(first + number, entry), created),
+                  scavenged(stream).contains(revision(first + number, entry), created),
               size -> allocate(entry, size));
       changed |= rewritten != null;
       return rewritten == null
@@ -122,6 +124,18 @@ final class SegmentCleaner implements UnaryOperator<Entry>, AutoCloseable {
           new IOException(
               "entry " + entry.index() + " is not a valid command: " + e.getMessage(), e));
     }
+  }
+
+  private ScavengedEvents scavenged(String stream) {
+    if (selection == null || !stream.equals(selectedStream)) {
+      try {
+        selection = heads.scavenged(stream);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+      selectedStream = stream;
+    }
+    return selection;
   }
 
   /** Returns an array with the header of an entry, and room for a command after it. */

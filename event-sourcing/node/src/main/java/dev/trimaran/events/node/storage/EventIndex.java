@@ -3,7 +3,10 @@ package dev.trimaran.events.node.storage;
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.codec.Decoder;
+import dev.trimaran.base.codec.Encoder;
+import dev.trimaran.base.memory.MemoryAccount;
 import dev.trimaran.base.memory.Purpose;
+import dev.trimaran.base.memory.Reservation;
 import dev.trimaran.base.port.Loops;
 import dev.trimaran.base.port.Poller;
 import dev.trimaran.base.port.World;
@@ -14,7 +17,6 @@ import dev.trimaran.events.core.index.OpenSegment;
 import dev.trimaran.events.core.index.Segment;
 import dev.trimaran.events.core.model.CheckpointPiece;
 import dev.trimaran.events.core.model.RecordedEvent;
-import dev.trimaran.events.node.memory.TableMemory;
 import dev.trimaran.events.node.model.IndexSink;
 import dev.trimaran.raft.node.model.ScrubbedFiles;
 import java.io.IOException;
@@ -22,6 +24,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -33,8 +36,10 @@ import org.slf4j.LoggerFactory;
 /**
  * The index of this node's log. One thread adds events and <em>publishes</em> them (makes them
  * visible to readers) in batches. Any thread may read the published events through {@link #view}.
- * Index segments that have not been written to a file yet stay in memory, at about 3 MiB each. The
- * writing thread waits for the disk only if several of them have accumulated.
+ * Index segments that have not been written to a file yet stay in memory, at about 3 MiB each.
+ *
+ * <p>A segment ends at each multiple of {@link IndexConfig#segmentEvents}, and earlier if the names
+ * of its terms need too much memory.
  */
 public final class EventIndex implements IndexSink {
 
@@ -46,7 +51,7 @@ public final class EventIndex implements IndexSink {
   /** The usual memory for encoding a segment's file, per event. */
   private static final int SEALING_BYTES_PER_EVENT = 32;
 
-  private static final long MIN_BACKLOG_BYTES = 6L << 20;
+  private static final long MIN_BACKLOG_BYTES = 3L << 20;
   private static final Duration MAX_BACKLOG_PAUSE = Duration.ofSeconds(1);
   private static final Duration TRIM_PERIOD = Duration.ofMillis(100);
 
@@ -63,8 +68,10 @@ public final class EventIndex implements IndexSink {
   private final SegmentSealer sealer;
   private final RecentCommands recent;
   private final IndexCaches caches;
-  private final TableMemory tables;
-  private final TableMemory.Gauge gauge;
+  private final MemoryAccount account;
+  private final Reservation reservation;
+  private final long maxTermBytes;
+  private volatile Runnable onProgress = () -> {};
   private final Loops.@Nullable Loop trimmer;
 
   /** Gets a permit for each file that has been written. */
@@ -75,8 +82,8 @@ public final class EventIndex implements IndexSink {
   private long next;
   private volatile IndexView view;
 
-  /** The memory of the segments that have a file. */
-  private long directoryBytes;
+  /** The memory that the terms of all full segments had. */
+  private long fullTermBytes;
 
   /** The memory of the full segments that have no file yet. */
   private volatile long backlogBytes;
@@ -92,14 +99,15 @@ public final class EventIndex implements IndexSink {
       World world,
       IndexConfig config,
       long secret,
-      TableMemory tables,
+      MemoryAccount account,
       Consumer<IOException> onFailure) {
     this.world = world;
     this.config = config;
     this.secret = secret;
-    this.tables = tables;
-    this.gauge = tables.newGauge();
-    this.caches = new IndexCaches(tables.account(), config);
+    this.account = account;
+    this.reservation = account.pool(Purpose.EVENT_BUFFERS).newReservation();
+    this.maxTermBytes = 2L * config.bufferBytes(account);
+    this.caches = new IndexCaches(account, config);
     this.files = new IndexFiles(world.disk(), config, caches, onFailure);
     this.recent = caches.recent();
     this.view = empty();
@@ -135,13 +143,27 @@ public final class EventIndex implements IndexSink {
     return caches;
   }
 
-  public TableMemory tables() {
-    return tables;
+  public MemoryAccount account() {
+    return account;
   }
 
-  /** Returns whether the open segment has a term. This method is thread-safe. */
-  public boolean hasOpenTerm(IndexTerm term) {
-    return newest().count(term) > 0;
+  /** Returns the memory that the terms of all segments have had while they were open. */
+  public long termBytes() {
+    return fullTermBytes + newest().termBytes();
+  }
+
+  /** Returns false while applying must wait for full segments to be written. */
+  public boolean hasRoom() {
+    return !hasBacklog(1);
+  }
+
+  public boolean isDiskFull() {
+    return sealer.isDiskFull();
+  }
+
+  /** Sets a listener that is called when {@link #hasRoom} may have changed. */
+  public void onProgress(Runnable listener) {
+    onProgress = listener;
   }
 
   /** Returns the published part of the index. This method is thread-safe. */
@@ -229,7 +251,8 @@ public final class EventIndex implements IndexSink {
 
   /** Creates an {@link IndexSink} that rebuilds one segment, given the segment's first position. */
   public SegmentRefill refill(long first) {
-    return new SegmentRefill(segment(first), this::indexedEvent, sealer::seal);
+    var empty = new OpenSegment(first, view.segmentAt(first).size(), secret);
+    return new SegmentRefill(empty, this::indexedEvent, sealer::seal);
   }
 
   @Override
@@ -246,8 +269,9 @@ public final class EventIndex implements IndexSink {
     int added = 0;
     while (added < batch.size()) {
       MemorySegment newest = newest();
-      added = newest.add(batch, added);
-      if (newest.openSegment().isFull()) {
+      added = newest.add(batch, added, this::isFull);
+      if (isFull(newest.openSegment())) {
+        fullTermBytes += newest.termBytes();
         startSegment(newest.end());
         sealer.seal(newest);
         awaitBacklog();
@@ -256,14 +280,18 @@ public final class EventIndex implements IndexSink {
     batch.clear();
   }
 
+  private boolean isFull(OpenSegment segment) {
+    return segment.size() > 0
+        && (segment.end() % config.segmentEvents() == 0 || segment.termBytes() >= maxTermBytes);
+  }
+
   /**
-   * A replay can fill segments faster than they are written. The pause has a maximum, so that
+   * One command can fill segments faster than they are written. The pause has a maximum, so that
    * committed entries are applied even if the index cannot be written.
    */
   private void awaitBacklog() {
     sealed.drainPermits();
-    long max = Math.max(MIN_BACKLOG_BYTES, tables.account().limitBytes(Purpose.Kind.WORK) / 8);
-    if (backlogBytes > max && !sealer.isDiskFull() && hasSeveralFullSegments()) {
+    if (hasBacklog(2) && !sealer.isDiskFull()) {
       try {
         boolean unused = sealed.tryAcquire(MAX_BACKLOG_PAUSE.toNanos(), TimeUnit.NANOSECONDS);
       } catch (InterruptedException e) {
@@ -272,48 +300,55 @@ public final class EventIndex implements IndexSink {
     }
   }
 
-  private boolean hasSeveralFullSegments() {
-    return view.segments().stream().filter(MemorySegment.class::isInstance).count() > 2;
+  /** Returns whether several full segments exceed a multiple of their share of the memory. */
+  private boolean hasBacklog(int multiple) {
+    return backlogBytes > multiple * MIN_BACKLOG_BYTES
+        && backlogBytes > multiple * account.limitBytes(Purpose.Kind.WORK) / 16
+        && view.segments().stream().filter(MemorySegment.class::isInstance).count() > 2;
   }
 
   /** Measures the full segments, after their list has changed. */
   private synchronized void measureSegments() {
     long backlog = 0;
-    long terms = 0;
-    directoryBytes = 0;
+
     for (Segment<IOException> segment : view.segments().subList(0, view.segments().size() - 1)) {
       if (segment instanceof MemorySegment full) {
         backlog += full.heapBytes();
-        terms += full.termBytes();
-      } else {
-        directoryBytes += segment.heapBytes();
       }
     }
     backlogBytes = backlog;
-    tables.setSealingBytes(terms);
+
     publishSize();
   }
 
   private synchronized void publishSize() {
-    MemorySegment open = newest();
-    long terms = open.termBytes();
+
     long sealing = backlogBytes == 0 ? 0 : (long) SEALING_BYTES_PER_EVENT * config.segmentEvents();
-    gauge.set(directoryBytes + terms, open.heapBytes() - terms + backlogBytes + sealing);
+    reservation.set(newest().heapBytes() + backlogBytes + sealing);
   }
 
-  @Override
+  /** Returns the list of the files, and the content of the segments that have no file yet. */
   public CheckpointPiece capture() {
+    Encoder sealedSegments = new Encoder(64).varint(config.segmentEvents()).varint(fullTermBytes);
     List<CheckpointPiece> journals = new ArrayList<>();
     for (Segment<IOException> segment : view.segments()) {
       if (segment instanceof MemorySegment memory) {
         journals.add(memory.journal().withLength());
+      } else {
+        sealedSegments.varint(segment.size()).varint(segment.latestCreated());
       }
     }
     return journals.stream()
-        .reduce(CheckpointPiece.ofVarint(journals.size()), CheckpointPiece::then);
+        .reduce(CheckpointPiece.of(sealedSegments.varint(0).toBuffer()), CheckpointPiece::then);
   }
 
-  @Override
+  /**
+   * Restores the index from the result of {@link #capture}, without reading its files.
+   *
+   * @param events the number of events in the log when the snapshot was taken
+   * @return false if a file is missing or the snapshot is unusable. The index is then empty, and
+   *     the caller must {@link #reset} it and replay the log
+   */
   public boolean restore(long events, ByteBuffer captured) throws IOException {
     clear();
     try {
@@ -322,12 +357,11 @@ public final class EventIndex implements IndexSink {
       return true;
     } catch (DecodeException e) {
       LOG.warn("rebuilding the index from the log: {}", e.getMessage());
-      reset();
       return false;
     }
   }
 
-  @Override
+  /** Clears the index and deletes its files, before the log is replayed from its first entry. */
   public void reset() throws IOException {
     clear();
     newEvents.signalAll(0);
@@ -343,65 +377,50 @@ public final class EventIndex implements IndexSink {
       trimmer.stop();
     }
     caches.close();
-    gauge.close();
+    reservation.close();
   }
 
   private synchronized void clear() {
     sealer.reset();
     batch.clear();
     recent.clear();
+    fullTermBytes = 0;
     next = 0;
     view = empty();
     measureSegments();
   }
 
   private void load(long events, ByteBuffer captured) throws IOException, DecodeException {
-    List<MemorySegment> memory = journals(captured);
-    long inFiles = memory.getFirst().first();
-    if (memory.getLast().end() != events) {
+    Decoder in = new Decoder(captured);
+    if (in.varint() != config.segmentEvents()) {
+      throw new DecodeException("the checkpoint's index uses a different segment size");
+    }
+    fullTermBytes = in.varint();
+    Set<String> names = Set.copyOf(world.disk().list(IndexFileNames.DIRECTORY));
+    List<Segment<IOException>> segments = new ArrayList<>();
+    long inFiles = 0;
+    for (int size = (int) in.varint(); size > 0; size = (int) in.varint()) {
+      if (!names.contains(IndexFileNames.name(inFiles))) {
+        throw new DecodeException(IndexFileNames.path(inFiles) + " is missing");
+      }
+      segments.add(files.segment(inFiles, size, in.varint()));
+      inFiles += size;
+    }
+    List<MemorySegment> memory = new ArrayList<>();
+    while (in.remaining() > 0) {
+      memory.add(new MemorySegment(Journal.replay(in.bytes(), config.segmentEvents(), secret)));
+    }
+    if (memory.isEmpty()
+        || memory.getFirst().first() != inFiles
+        || memory.getLast().end() != events) {
       throw new DecodeException("the checkpoint's index does not match its event count");
     }
     removeFrom(inFiles);
-    List<Segment<IOException>> segments = new ArrayList<>();
-    for (long first = 0; first < inFiles; first += config.segmentEvents()) {
-      if (!world.disk().exists(IndexFileNames.path(first))) {
-        throw new DecodeException(IndexFileNames.path(first) + " is missing");
-      }
-      try {
-        segments.add(files.open(first));
-      } catch (DecodeException e) {
-        throw new DecodeException(IndexFileNames.path(first) + " is invalid: " + e.getMessage());
-      }
-    }
     segments.addAll(memory);
     installSegments(segments, events);
     for (MemorySegment full : memory.subList(0, memory.size() - 1)) {
       sealer.seal(full);
     }
-  }
-
-  /**
-   * Restores the segments that had no file when the snapshot was taken: any full segments that had
-   * not been written yet, and the newest segment.
-   */
-  private List<MemorySegment> journals(ByteBuffer captured) throws DecodeException {
-    Decoder in = new Decoder(captured);
-    int count = in.count(1);
-    List<MemorySegment> memory = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      OpenSegment segment = Journal.replay(in.bytes(), config.segmentEvents(), secret);
-      boolean follows = memory.isEmpty() || memory.getLast().end() == segment.first();
-      boolean newest = i == count - 1;
-      if (!follows || segment.first() % config.segmentEvents() != 0 || segment.isFull() == newest) {
-        throw new DecodeException("the checkpoint's index uses a different segment size");
-      }
-      memory.add(new MemorySegment(segment));
-    }
-    in.end();
-    if (memory.isEmpty()) {
-      throw new DecodeException("the checkpoint has no index");
-    }
-    return memory;
   }
 
   /** Deletes the files of all segments that start at or after a position. */
@@ -424,24 +443,23 @@ public final class EventIndex implements IndexSink {
   private synchronized void startSegment(long first) {
     List<Segment<IOException>> segments = new ArrayList<>(view.segments());
     segments.add(new MemorySegment(segment(first)));
-    view = new IndexView(segments, config.segmentEvents(), view.next());
+    view = new IndexView(segments, view.next());
     measureSegments();
-    tables.onSegmentStarted();
   }
 
   private synchronized void updateView() {
-    view = new IndexView(view.segments(), config.segmentEvents(), next);
+    view = new IndexView(view.segments(), next);
     publishSize();
   }
 
   private synchronized void installSegments(List<Segment<IOException>> segments, long events) {
     next = events;
-    view = new IndexView(segments, config.segmentEvents(), events);
+    view = new IndexView(segments, events);
     measureSegments();
   }
 
   private IndexView empty() {
-    return new IndexView(List.of(new MemorySegment(segment(0))), config.segmentEvents(), 0);
+    return new IndexView(List.of(new MemorySegment(segment(0))), 0);
   }
 
   /**
@@ -449,22 +467,18 @@ public final class EventIndex implements IndexSink {
    * segment or an earlier, corrupt file.
    */
   private void onSealed(long first) {
-    Segment<IOException> file;
-    try {
-      files.evict(first);
-      file = files.open(first);
-    } catch (IOException | DecodeException e) {
-      throw new IllegalStateException("cannot open an index file that was just written", e);
-    }
+    files.evict(first);
     synchronized (this) {
       List<Segment<IOException>> segments = new ArrayList<>(view.segments());
-      int number = (int) (first / config.segmentEvents());
+      int number = view.numberAt(first);
       if (number < segments.size() - 1) {
-        segments.set(number, file);
-        view = new IndexView(segments, config.segmentEvents(), view.next());
+        Segment<IOException> full = segments.get(number);
+        segments.set(number, files.segment(first, full.size(), full.latestCreated()));
+        view = new IndexView(segments, view.next());
         measureSegments();
         sealed.release();
       }
     }
+    onProgress.run();
   }
 }

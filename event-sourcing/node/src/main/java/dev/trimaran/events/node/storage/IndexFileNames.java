@@ -15,7 +15,11 @@ final class IndexFileNames {
 
   /** Returns the path of the file for the segment that starts at a position. */
   static String path(long first) {
-    return String.format(Locale.ROOT, "%s/%020d%s", DIRECTORY, first, SUFFIX);
+    return DIRECTORY + "/" + name(first);
+  }
+
+  static String name(long first) {
+    return String.format(Locale.ROOT, "%020d%s", first, SUFFIX);
   }
 
   /** Returns the first position of the segment with the given path. */

@@ -9,9 +9,7 @@ import dev.trimaran.events.core.index.SegmentDirectory;
 import dev.trimaran.events.node.memory.LruCache;
 import dev.trimaran.raft.node.model.DamagedFileException;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.ClosedChannelException;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Set;
@@ -30,12 +28,6 @@ final class IndexFiles {
 
   private static final Logger LOG = LoggerFactory.getLogger(IndexFiles.class);
 
-  /**
-   * The maximum number of attempts per read. A read can fail spuriously, because all threads share
-   * one file channel and interrupting any of those threads closes the channel.
-   */
-  private static final int MAX_ATTEMPTS = 5;
-
   /** An open file, and how many threads use it. */
   private static final class SharedFile {
     private final DiskFile file;
@@ -50,6 +42,7 @@ final class IndexFiles {
   private final IndexConfig config;
   private final Consumer<IOException> onFailure;
   private final LruCache<IndexCaches.BlockKey, ByteBuffer> cache;
+  private final LruCache<Long, SegmentDirectory> directories;
   private final LinkedHashMap<Long, SharedFile> open = new LinkedHashMap<>(16, 0.75f, true);
   private boolean closed;
 
@@ -69,50 +62,73 @@ final class IndexFiles {
     this.disk = disk;
     this.config = config;
     this.cache = caches.blocks();
+    this.directories = caches.directories();
+  }
+
+  /** Returns a segment that reads its file on demand. */
+  SealedSegment<IOException> segment(long first, int events, long latestCreated) {
+    return new SealedSegment<>(
+        first,
+        events,
+        latestCreated,
+        new SealedSegment.Blocks<>() {
+          @Override
+          public ByteBuffer read(SegmentDirectory.Block block) throws IOException {
+            return block(first, block);
+          }
+
+          @Override
+          public SegmentDirectory directory() throws IOException {
+            return cachedDirectory(first, events);
+          }
+        });
+  }
+
+  private SegmentDirectory cachedDirectory(long first, int events) throws IOException {
+    SegmentDirectory directory = directories.get(first);
+    if (directory == null) {
+      directory = readOrDiscard(first, 0, file -> readDirectory(file, first, events));
+      directories.put(first, directory, directory.heapBytes());
+    }
+    return directory;
   }
 
   /**
-   * Opens the file of the segment that starts at a position. This method blocks while it reads the
-   * file's footer and table of contents.
+   * Reads a file's footer and table of contents.
    *
    * @throws DecodeException if the file is truncated or corrupt, or belongs to another log or
    *     position
    */
-  SealedSegment<IOException> open(long first) throws IOException, DecodeException {
-    SharedFile opened = acquire(first);
-    try {
-      long size = opened.file.size();
-      if (size < SegmentDirectory.FOOTER_BYTES) {
-        throw new DecodeException("the file is too short: " + size + " bytes", 0);
-      }
-      int tail = SegmentDirectory.FOOTER_BYTES;
-      SegmentDirectory.Footer footer =
-          SegmentDirectory.footer(read(opened.file, size - tail, tail));
-      boolean fits =
-          footer.fileBytes() == size
-              && footer.directoryOffset() > 0
-              && footer.directoryBytes() > 0
-              && footer.directoryOffset() + (long) footer.directoryBytes() + tail == size;
-      if (!fits) {
-        throw new DecodeException(
-            "the file size of " + size + " bytes does not match the footer", 0);
-      }
-      SegmentDirectory directory =
-          SegmentDirectory.decode(
-              read(opened.file, footer.directoryOffset(), footer.directoryBytes()),
-              config.identity());
-      if (directory.first() != first || directory.size() != config.segmentEvents()) {
-        throw new DecodeException(
-            "unexpected segment: "
-                + directory.size()
-                + " events starting at position "
-                + directory.first(),
-            0);
-      }
-      return new SealedSegment<>(directory, block -> block(first, block));
-    } finally {
-      release(opened);
+  private SegmentDirectory readDirectory(DiskFile file, long first, int events)
+      throws IOException, DecodeException {
+    long size = file.size();
+    if (size < SegmentDirectory.FOOTER_BYTES) {
+      throw new DecodeException("the file is too short: " + size + " bytes", 0);
     }
+    int tail = SegmentDirectory.FOOTER_BYTES;
+    SegmentDirectory.Footer footer =
+        SegmentDirectory.footer(FileReads.read(file, size - tail, tail));
+    boolean fits =
+        footer.fileBytes() == size
+            && footer.directoryOffset() > 0
+            && footer.directoryBytes() > 0
+            && footer.directoryOffset() + (long) footer.directoryBytes() + tail == size;
+    if (!fits) {
+      throw new DecodeException("the file size of " + size + " bytes does not match the footer", 0);
+    }
+    SegmentDirectory directory =
+        SegmentDirectory.decode(
+            FileReads.read(file, footer.directoryOffset(), footer.directoryBytes()),
+            config.identity());
+    if (directory.first() != first || directory.size() != events) {
+      throw new DecodeException(
+          "unexpected segment: "
+              + directory.size()
+              + " events starting at position "
+              + directory.first(),
+          0);
+    }
+    return directory;
   }
 
   /**
@@ -121,15 +137,16 @@ final class IndexFiles {
    * @return the number of bytes in the blocks
    * @throws DamagedFileException if the file is missing or corrupt
    */
-  long verify(long first) throws IOException {
+  long verify(long first, int events) throws IOException {
     long bytes = 0;
     SharedFile opened = acquire(first);
     try {
-      SegmentDirectory directory = open(first).directory();
+      SegmentDirectory directory = readDirectory(opened.file, first, events);
       for (Section section : Section.values()) {
         for (int number = 0; number < directory.blocks(section); number++) {
           SegmentDirectory.Block block = directory.block(section, number);
-          var unused = SegmentDirectory.verify(read(opened.file, block.offset(), block.bytes()));
+          var unused =
+              SegmentDirectory.verify(FileReads.read(opened.file, block.offset(), block.bytes()));
           bytes += block.bytes();
         }
       }
@@ -182,6 +199,8 @@ final class IndexFiles {
   /** Closes and deletes the file of a segment. */
   void delete(long first) {
     evict(first);
+    cache.clear();
+    directories.clear();
     disk.delete(IndexFileNames.path(first), Disk.IoQueue.BULK, this::reportFailure);
   }
 
@@ -192,8 +211,8 @@ final class IndexFiles {
   }
 
   /**
-   * Closes the file of a segment and clears the block cache. Call this method when the file is
-   * replaced or deleted.
+   * Closes a file that is replaced or deleted. A rebuilt file has the same blocks, so they may stay
+   * in the cache.
    */
   synchronized void evict(long first) {
     damaged.remove(first);
@@ -201,7 +220,6 @@ final class IndexFiles {
     if (opened != null && opened.users == 0) {
       opened.file.close();
     }
-    cache.clear();
   }
 
   synchronized void close() {
@@ -216,50 +234,35 @@ final class IndexFiles {
 
   private ByteBuffer block(long first, SegmentDirectory.Block block) throws IOException {
     var key = new IndexCaches.BlockKey(first, block.offset());
-    ByteBuffer cached = cache.get(key);
-    if (cached != null) {
-      return cached;
+    ByteBuffer content = cache.get(key);
+    if (content == null) {
+      content =
+          readOrDiscard(
+              first,
+              block.offset(),
+              file -> SegmentDirectory.verify(FileReads.read(file, block.offset(), block.bytes())));
+      cache.put(key, content, block.bytes());
     }
+    return content;
+  }
+
+  private interface Read<T> {
+    T from(DiskFile file) throws IOException, DecodeException;
+  }
+
+  private <T> T readOrDiscard(long first, int offset, Read<T> read) throws IOException {
     SharedFile opened = acquire(first);
     try {
-      ByteBuffer content =
-          SegmentDirectory.verify(read(opened.file, block.offset(), block.bytes()));
-      cache.put(key, content, block.bytes());
-      return content;
+      return read.from(opened.file);
     } catch (DecodeException e) {
-      String path = IndexFileNames.path(first);
       discard(first, opened);
       throw new DamagedFileException(
-          disk.describe(path),
-          block.offset(),
+          disk.describe(IndexFileNames.path(first)),
+          offset,
           String.valueOf(e.getMessage()),
           IndexFileNames.REMEDY);
     } finally {
       release(opened);
-    }
-  }
-
-  private static ByteBuffer read(DiskFile file, long offset, int bytes)
-      throws IOException, DecodeException {
-    for (int attempt = 1; ; attempt++) {
-      try {
-        ByteBuffer into = ByteBuffer.allocate(bytes);
-        file.read(offset, into);
-        if (into.hasRemaining()) {
-          throw new DecodeException("the file ends " + into.remaining() + " bytes early", 0);
-        }
-        return into.flip();
-      } catch (ClosedChannelException e) {
-        if (Thread.currentThread().isInterrupted()) {
-          InterruptedIOException interrupted =
-              new InterruptedIOException("reading was interrupted");
-          interrupted.initCause(e);
-          throw interrupted;
-        }
-        if (attempt == MAX_ATTEMPTS) {
-          throw e;
-        }
-      }
     }
   }
 

@@ -9,11 +9,10 @@ import java.util.List;
  * An immutable view of the index. The last segment may still grow, but events at or after position
  * {@code next} are not part of the view.
  *
- * @param segments the contiguous segments, starting at position 0; all but the last contain {@code
- *     segmentEvents} events
+ * @param segments the contiguous segments, starting at position 0
  * @param next the position after the last event
  */
-public record IndexView(List<Segment<IOException>> segments, int segmentEvents, long next) {
+public record IndexView(List<Segment<IOException>> segments, long next) {
 
   public IndexView {
     segments = List.copyOf(segments);
@@ -22,7 +21,22 @@ public record IndexView(List<Segment<IOException>> segments, int segmentEvents, 
   /** Returns the segment that contains a position. */
   public Segment<IOException> segmentAt(long position) {
     Checks.argument(position >= 0 && position < next, "the position must be in the index");
-    return segments.get((int) (position / segmentEvents));
+    return segments.get(numberAt(position));
+  }
+
+  /** Returns the number of the last segment that starts at or before a position. */
+  public int numberAt(long position) {
+    int low = 0;
+    int high = segments.size() - 1;
+    while (low < high) {
+      int middle = (low + high + 1) >>> 1;
+      if (segments.get(middle).first() <= position) {
+        low = middle;
+      } else {
+        high = middle - 1;
+      }
+    }
+    return low;
   }
 
   /**
@@ -31,7 +45,10 @@ public record IndexView(List<Segment<IOException>> segments, int segmentEvents, 
    *
    * @param oldest the time, in milliseconds since 1970
    */
-  public long expiredBefore(long oldest) {
+  public long expiredBefore(long oldest) throws IOException {
+    if (oldest == Long.MIN_VALUE) {
+      return 0;
+    }
     long position = 0;
     for (Segment<IOException> segment : segments()) {
       if (segment.latestCreated() >= oldest || segment.end() >= next()) {

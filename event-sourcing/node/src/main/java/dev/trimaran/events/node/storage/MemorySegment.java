@@ -8,6 +8,7 @@ import dev.trimaran.events.core.index.Segment;
 import dev.trimaran.events.core.model.CheckpointPiece;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * An in-memory index segment that several threads can read while one thread adds events. Each read
@@ -29,9 +30,9 @@ final class MemorySegment implements Segment<IOException> {
    * Adds events from the batch, starting at index {@code from}, until the segment is full. Returns
    * the index of the first event that was not added.
    */
-  synchronized int add(List<IndexedEvent> batch, int from) {
+  synchronized int add(List<IndexedEvent> batch, int from, Predicate<OpenSegment> isFull) {
     int next = from;
-    while (next < batch.size() && !segment.isFull()) {
+    while (next < batch.size() && !isFull.test(segment)) {
       IndexedEvent event = batch.get(next++);
       segment.add(event.location(), event.created(), event.streamHash(), event.terms());
     }
@@ -42,8 +43,7 @@ final class MemorySegment implements Segment<IOException> {
     return segment.termBytes();
   }
 
-  @Override
-  public synchronized long heapBytes() {
+  synchronized long heapBytes() {
     return segment.heapBytes();
   }
 

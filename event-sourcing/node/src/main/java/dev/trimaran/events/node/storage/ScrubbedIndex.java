@@ -31,7 +31,8 @@ final class ScrubbedIndex implements ScrubbedFiles {
   @Override
   public List<String> list() {
     return view.get().segments().stream()
-        .filter(segment -> segment instanceof SealedSegment<IOException>)
+        .filter(segment ->
+            segment instanceof SealedSegment<IOException> && segment.first() < view.get().next())
         .map(segment -> IndexFileNames.path(segment.first()))
         .toList();
   }
@@ -43,7 +44,9 @@ final class ScrubbedIndex implements ScrubbedFiles {
 
   @Override
   public FileCheck check(String name) {
-    return FileCheck.inOneStep(() -> files.verify(IndexFileNames.first(name)));
+    long first = IndexFileNames.first(name);
+    int events = view.get().segmentAt(first).size();
+    return FileCheck.inOneStep(() -> files.verify(first, events));
   }
 
   @Override

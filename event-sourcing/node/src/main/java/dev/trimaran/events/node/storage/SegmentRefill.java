@@ -2,10 +2,8 @@ package dev.trimaran.events.node.storage;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.events.core.index.OpenSegment;
-import dev.trimaran.events.core.model.CheckpointPiece;
 import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.node.model.IndexSink;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -46,25 +44,7 @@ public final class SegmentRefill implements IndexSink {
   @Override
   public void recorded(long entry, int number, RecordedEvent event) {
     if (event.position() >= segment.first()) {
-      int unused = filled.add(List.of(indexer.of(entry, number, event)), 0);
+      int unused = filled.add(List.of(indexer.of(entry, number, event)), 0, OpenSegment::isFull);
     }
-  }
-
-  @Override
-  public void publish() {}
-
-  @Override
-  public CheckpointPiece capture() {
-    throw new IllegalStateException("an index repair cannot take a checkpoint");
-  }
-
-  @Override
-  public boolean restore(long events, ByteBuffer captured) {
-    throw new IllegalStateException("an index repair must replay the log from its first entry");
-  }
-
-  @Override
-  public void reset() {
-    throw new IllegalStateException("an index repair must replay the log from its first entry");
   }
 }

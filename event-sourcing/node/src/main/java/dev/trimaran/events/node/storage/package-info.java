@@ -10,9 +10,9 @@
  * files. The files are read through {@code IndexFiles}, which keeps recently used blocks in {@code
  * IndexCaches}.
  *
- * <p>The index can always be rebuilt from the log, so corrupt files are never patched. If a corrupt
- * file is found at startup, the whole index is cleared, and the state machine rebuilds it by
- * replaying the log.
+ * <p>The index can always be rebuilt from the log, so corrupt files are never patched. If a file is
+ * missing at startup, the whole index is cleared, and the state machine rebuilds it by replaying
+ * the log.
  *
  * <p>See {@code docs/internals/events.md}.
  */

@@ -135,12 +135,12 @@ public final class DecryptingReader implements EventReader, LinkReader, QueryRea
   }
 
   @Override
-  public StreamState state(String stream) {
+  public StreamState state(String stream) throws IOException {
     return events.state(stream);
   }
 
   @Override
-  public StreamMetadata metadata(String stream) {
+  public StreamMetadata metadata(String stream) throws IOException {
     return events.metadata(stream);
   }
 

@@ -3,6 +3,7 @@ package dev.trimaran.events.node.vault;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.base.memory.Reservation;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.events.client.subjects.SubjectKey;
 import dev.trimaran.events.core.model.Growth;
@@ -80,11 +81,11 @@ public final class Vault implements AutoCloseable {
       throws IOException {
     this.obstacle = obstacle;
     this.tables = tables;
-    TableMemory.Gauge gauge = tables.newGauge();
-    this.machine = new KeyMachine(MAX_KEYS, keyPurge::request, bytes -> gauge.set(bytes, 0));
+    Reservation memory = tables.newReservation();
+    this.machine = new KeyMachine(MAX_KEYS, keyPurge::request, memory::set);
     this.masters = masters;
     this.raft = groups.start(config(base), machine);
-    raft.stopped().whenComplete((result, failure) -> gauge.close());
+    raft.stopped().whenComplete((result, failure) -> memory.close());
     keyPurge.run(raft);
     Thread.ofVirtual().name("rewrap").start(this::rewrap);
   }
@@ -232,8 +233,7 @@ public final class Vault implements AutoCloseable {
   /** Permanently deletes all keys of a subject. The future yields whether the subject had a key. */
   public CompletableFuture<Boolean> erase(String subject) {
     check(subject);
-    return propose(
-            new KeyCommand.Erase(subject), new Growth(0, machine.erasureBytes(subject), 0, 0))
+    return propose(new KeyCommand.Erase(subject), new Growth(0, machine.erasureBytes(subject), 0))
         .thenApply(outcome -> outcome == KeyOutcome.DONE);
   }
 
@@ -289,7 +289,7 @@ public final class Vault implements AutoCloseable {
   }
 
   private static Growth newKey(String subject) {
-    return new Growth(KeyMachine.keyBytes(subject), 0, 0, 0);
+    return new Growth(KeyMachine.keyBytes(subject), 0, 0);
   }
 
   private CompletableFuture<StateMachine.Result> propose(KeyCommand command, Growth growth) {

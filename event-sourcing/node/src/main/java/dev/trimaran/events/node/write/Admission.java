@@ -5,19 +5,21 @@ import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.events.core.model.CommandResult;
 import dev.trimaran.events.core.model.EventCommand;
 import dev.trimaran.events.core.model.EventQuery;
-import dev.trimaran.events.core.model.Growth;
 import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.StreamAppend;
 import dev.trimaran.events.core.model.StreamNames;
 import dev.trimaran.events.core.model.TextSizes;
-import dev.trimaran.events.core.state.GrowthEstimate;
+import dev.trimaran.events.core.state.LoadedCommand;
+import dev.trimaran.events.core.table.ChangedRows;
+import dev.trimaran.events.node.machine.EventMachine;
 import dev.trimaran.events.node.memory.TableMemory;
 import dev.trimaran.events.node.model.ReadMeter;
 import dev.trimaran.events.node.model.StoreFullException;
+import dev.trimaran.events.node.table.EventTable;
 import dev.trimaran.raft.node.RaftException;
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -30,11 +32,11 @@ public final class Admission {
   private static final int APPLIED_TAG_BYTES = 16;
 
   private final TableMemory tables;
-  private final Function<EventCommand, Growth> estimate;
+  private final EventMachine machine;
 
-  public Admission(TableMemory tables, Function<EventCommand, Growth> estimate) {
+  public Admission(TableMemory tables, EventMachine machine) {
     this.tables = tables;
-    this.estimate = estimate;
+    this.machine = machine;
   }
 
   MemoryPool callMemory() {
@@ -45,10 +47,18 @@ public final class Admission {
   CompletableFuture<CommandResult> admit(
       EventCommand command, Supplier<CompletableFuture<CommandResult>> propose) {
     ReadMeter.reserve(applyBytes(command));
+    EventTable table = machine.table();
+    if (table.isDamaged()) {
+      // The command could commit, but its client would not get the result in time.
+      return CompletableFuture.failedFuture(table.damage().join());
+    }
+    if (!tables.hasLegacyMember()) {
+      return propose.get();
+    }
     TableMemory.Grant grant;
     try {
-      grant = grant(command);
-    } catch (StoreFullException e) {
+      grant = tables.admit(machine.growth(command), isEssential(command));
+    } catch (StoreFullException | IOException e) {
       return CompletableFuture.failedFuture(e);
     }
     try {
@@ -61,14 +71,9 @@ public final class Admission {
     }
   }
 
-  private TableMemory.Grant grant(EventCommand command) {
-    TableMemory.Grant grant = tables.tryAdmit(GrowthEstimate.upperBound(command));
-    return grant != null ? grant : tables.admit(estimate.apply(command), isEssential(command));
-  }
-
   private static boolean isEssential(EventCommand command) {
     return command instanceof EventCommand.Tombstone
-        || GrowthEstimate.writes(command).stream()
+        || LoadedCommand.writes(command).stream()
             .allMatch(write -> write.events().isEmpty() || StreamNames.isSystem(write.stream()));
   }
 
@@ -81,8 +86,9 @@ public final class Admission {
 
   private static long applyBytes(EventCommand command) {
     long bytes = 0;
-    for (StreamAppend write : GrowthEstimate.writes(command)) {
+    for (StreamAppend write : LoadedCommand.writes(command)) {
       bytes += APPLIED_WRITE_BYTES + TextSizes.of(write.stream());
+      bytes += LoadedCommand.maxRows(write) * ChangedRows.ROW_BYTES;
       boolean isMetadata = StreamNames.isMetadata(write.stream());
       String type = "";
       for (ProposedEvent event : write.events()) {

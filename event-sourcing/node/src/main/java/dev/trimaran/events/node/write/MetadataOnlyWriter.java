@@ -10,6 +10,8 @@ import dev.trimaran.events.core.model.StreamNames;
 import dev.trimaran.events.core.model.StreamState;
 import dev.trimaran.events.node.model.EventReader;
 import dev.trimaran.events.node.model.EventWriter;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -101,7 +103,7 @@ public final class MetadataOnlyWriter implements EventWriter {
   private boolean missedMetadata(Violation violation) {
     return expectsExistence(violation.expected())
         && violation.actual().kind() == StreamState.Kind.ABSENT
-        && reader.state(StreamNames.metadataOf(violation.stream())).kind() == StreamState.Kind.LIVE
+        && state(StreamNames.metadataOf(violation.stream())).kind() == StreamState.Kind.LIVE
         && !isMarkedDeleted(violation.stream());
   }
 
@@ -158,15 +160,27 @@ public final class MetadataOnlyWriter implements EventWriter {
    */
   private long metadataOnlyRevision(String stream) {
     // The revision is read first: if the metadata changes afterwards, the guard fails.
-    StreamState metadata = reader.state(StreamNames.metadataOf(stream));
+    StreamState metadata = state(StreamNames.metadataOf(stream));
     boolean hasOnlyMetadata =
         metadata.kind() == StreamState.Kind.LIVE
-            && reader.state(stream).kind() == StreamState.Kind.ABSENT
+            && state(stream).kind() == StreamState.Kind.ABSENT
             && !isMarkedDeleted(stream);
     return hasOnlyMetadata ? metadata.revision() : -1;
   }
 
   private boolean isMarkedDeleted(String stream) {
-    return reader.metadata(stream).truncateBefore() == StreamMetadata.DELETED;
+    try {
+      return reader.metadata(stream).truncateBefore() == StreamMetadata.DELETED;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private StreamState state(String stream) {
+    try {
+      return reader.state(stream);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

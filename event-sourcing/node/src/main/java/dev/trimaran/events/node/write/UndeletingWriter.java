@@ -6,6 +6,7 @@ import dev.trimaran.events.core.model.ImportedEvent;
 import dev.trimaran.events.core.model.StreamAppend;
 import dev.trimaran.events.core.model.StreamMetadata;
 import dev.trimaran.events.core.model.StreamNames;
+import dev.trimaran.events.core.model.StreamState;
 import dev.trimaran.events.node.memory.WriteMemory;
 import dev.trimaran.events.node.model.EventReader;
 import dev.trimaran.events.node.model.EventWriter;
@@ -47,8 +48,12 @@ public final class UndeletingWriter implements EventWriter {
   @Override
   public CompletableFuture<CommandResult> write(EventCommand command) {
     boolean mustWait = !queue.isEmpty() && queue.containsAny(streams(command));
-    if (!mustWait && deletedStreams(command).isEmpty()) {
-      return writer.write(command);
+    try {
+      if (!mustWait && deletedStreams(command).isEmpty()) {
+        return writer.write(command);
+      }
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
     }
     var result = new CompletableFuture<CommandResult>();
     var submitted = new CompletableFuture<Void>();
@@ -148,7 +153,7 @@ public final class UndeletingWriter implements EventWriter {
         written.repeated());
   }
 
-  private List<String> deletedStreams(EventCommand command) {
+  private List<String> deletedStreams(EventCommand command) throws IOException {
     List<String> deletedStreams = List.of();
     if (!(command instanceof EventCommand.Append append)) {
       return deletedStreams;
@@ -168,11 +173,8 @@ public final class UndeletingWriter implements EventWriter {
    * Returns whether a stream is soft-deleted. If a stream was deleted while it had metadata but no
    * events, its state is {@code ABSENT}, and only the metadata shows the deletion.
    */
-  private boolean isDeleted(String stream) {
-    return switch (reader.state(stream).kind()) {
-      case SOFT_DELETED -> true;
-      case ABSENT -> reader.metadata(stream).truncateBefore() == StreamMetadata.DELETED;
-      case LIVE, TOMBSTONED -> false;
-    };
+  private boolean isDeleted(String stream) throws IOException {
+    return reader.metadata(stream).truncateBefore() == StreamMetadata.DELETED
+        && reader.state(stream).kind() != StreamState.Kind.TOMBSTONED;
   }
 }

@@ -55,6 +55,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -124,7 +125,12 @@ final class ApiFixture implements AutoCloseable {
     node = running.node();
     EventServices services = services();
     persistent = PersistentGroups.start(ports());
-    members = new MemberDiscovery(node.raft(), new NodeAddress("127.0.0.1", 1), node.tables());
+    members =
+        new MemberDiscovery(
+            node.raft(),
+            new NodeAddress("127.0.0.1", 1),
+            node.tables(),
+            member -> Optional.empty());
     List<BindableService> others = new ArrayList<>(operators());
     others.add(services.persistentSubscriptions(persistent));
     others.add(backup());
@@ -155,7 +161,7 @@ final class ApiFixture implements AutoCloseable {
             .withLimits(
                 new NodeLimits(
                     5 << 20, 1000, 1000, 5000, 5000, 4096, Await.TIMEOUT, Duration.ofSeconds(2)));
-    var index = new IndexConfig(3, 256, 1 << 16, 4, 64 << 10, Hashes::stream);
+    var index = new IndexConfig(3, 256, 1 << 16, 4, 64 << 10, Hashes::stream, 64 << 10);
     return new EventNodeConfig(raft, limits, () -> new SipHash(1, 2), index);
   }
 

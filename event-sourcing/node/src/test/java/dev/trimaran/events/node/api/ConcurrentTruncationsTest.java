@@ -80,7 +80,7 @@ final class ConcurrentTruncationsTest extends GroupsCase {
   }
 
   @Test
-  void aStreamThatWasDeletedMeanwhileStaysDeleted() {
+  void aStreamThatWasDeletedMeanwhileStaysDeleted() throws IOException {
     truncate(5, () -> describe("{\"$tb\":" + StreamMetadata.DELETED + "}"));
     assertThat(groups.node.node().reader().state("s").kind())
         .isEqualTo(StreamState.Kind.SOFT_DELETED);

@@ -95,7 +95,7 @@ final class IdempotentAppendTest {
 
   @Test
   @Tag("slow")
-  void rejectsARetryWithDifferentEvents() {
+  void rejectsARetryWithDifferentEvents() throws IOException {
     append(write("a", ExpectedRevision.NO_STREAM, 1, 2));
     append(write("b", ExpectedRevision.NO_STREAM, 3));
     forgetIds();

@@ -15,17 +15,21 @@ import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamAppend;
 import dev.trimaran.events.core.model.StreamNames;
 import dev.trimaran.events.core.state.EventState;
+import dev.trimaran.events.core.stream.RowKeys;
 import dev.trimaran.events.core.stream.SipHash;
 import dev.trimaran.events.node.machine.EventMachine;
 import dev.trimaran.events.node.machine.EventResult;
+import dev.trimaran.events.node.machine.MachineContext;
 import dev.trimaran.events.node.memory.TableMemory;
 import dev.trimaran.events.node.storage.EventIndex;
 import dev.trimaran.events.node.storage.IndexConfig;
+import dev.trimaran.events.node.table.TableContext;
 import dev.trimaran.simulation.Simulation;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.ToLongFunction;
 
 /** A state machine with its index, a reader, and a list of all recorded events. */
@@ -47,17 +51,30 @@ final class ReaderFixture {
 
   ReaderFixture(long seed, int segmentEvents, long recentBytes, ToLongFunction<String> hash) {
     simulation = new Simulation(seed);
+    TableMemory tables = TableMemory.standalone();
     index =
         new EventIndex(
             simulation.world(new NodeId(1)),
-            new IndexConfig(5, segmentEvents, 1 << 16, 4, recentBytes, hash),
+            new IndexConfig(5, segmentEvents, 1 << 16, 4, recentBytes, hash, 4096),
             seed,
-            TableMemory.standalone(),
+            tables.account(),
+            failure -> {
+              throw new AssertionError(failure);
+            });
+    var keys = new RowKeys(new SipHash(1, 2), segmentEvents);
+    var table =
+        new TableContext(
+            simulation.world(new NodeId(1)),
+            tables.account(),
+            index.caches().blocks(),
+            1024,
+            Set.of(),
             failure -> {
               throw new AssertionError(failure);
             });
     machine =
-        new EventMachine(() -> new EventState(new SipHash(1, 2), 1000), index, index.tables());
+        new EventMachine(
+            new MachineContext(() -> new EventState(keys, 1000, Set.of()), table), index, tables);
     reader = new LogEventReader(index, machine, log, () -> now);
   }
 

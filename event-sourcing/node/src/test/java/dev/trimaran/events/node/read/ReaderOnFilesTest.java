@@ -23,6 +23,7 @@ import dev.trimaran.events.node.model.EventReader.AllPage;
 import dev.trimaran.events.node.storage.IndexConfig;
 import dev.trimaran.raft.core.model.Retention;
 import dev.trimaran.raft.node.RaftNodeConfig;
+import dev.trimaran.raft.node.model.DamagedFileException;
 import dev.trimaran.raft.node.model.NodeLimits;
 import dev.trimaran.raft.node.model.SnapshotPolicy;
 import dev.trimaran.raft.node.wal.WalConfig;
@@ -89,7 +90,7 @@ final class ReaderOnFilesTest {
             .withLimits(
                 new NodeLimits(
                     4 << 20, 1000, 1000, 5000, 5000, 4096, Await.TIMEOUT, Duration.ofSeconds(2)));
-    IndexConfig index = new IndexConfig(3, 256, 1 << 16, 4, recentBytes, Hashes::stream);
+    IndexConfig index = new IndexConfig(3, 256, 1 << 16, 4, recentBytes, Hashes::stream, 8192);
     return NodeOnFiles.start(
         directory, new EventNodeConfig(raft, LIMITS, () -> new SipHash(1, drawn++), index));
   }
@@ -236,6 +237,12 @@ final class ReaderOnFilesTest {
     }
     try (NodeOnFiles running = start(0)) {
       awaitEvents(running, appends * 2L);
+      if (damage.equals(
+          "one is torn")) { // A start reads no index file, so a read finds the damage.
+        Await.that("the index is repaired")
+            .ignoreExceptionsInstanceOf(DamagedFileException.class)
+            .until(() -> follow(running.node().reader(), appends * 2L, 77) > 0);
+      }
       assertThat(follow(running.node().reader(), appends * 2L, 77)).isEqualTo(appends * 2L);
       for (int i = 0; i < 10; i++) {
         assertThat(

@@ -14,6 +14,8 @@ import dev.trimaran.events.core.model.StreamAppend;
 import dev.trimaran.events.core.model.StreamNames;
 import dev.trimaran.events.core.model.StreamState;
 import dev.trimaran.events.node.EventNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -110,7 +112,12 @@ final class Commands {
   }
 
   private StreamAppend write(EventNode node, String stream, List<ProposedEvent> events) {
-    StreamState state = node.heads().head(stream).state();
+    StreamState state;
+    try {
+      state = node.heads().head(stream).state();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
     boolean known = state.kind() == StreamState.Kind.LIVE;
     ExpectedRevision expected =
         switch (random.nextInt(4)) {

@@ -92,12 +92,12 @@ final class DrivenCluster {
     }
 
     @Override
-    public StreamMetadata metadata(String stream) {
+    public StreamMetadata metadata(String stream) throws IOException {
       return reader.metadata(stream);
     }
 
     @Override
-    public StreamState state(String stream) {
+    public StreamState state(String stream) throws IOException {
       return reader.state(stream);
     }
 

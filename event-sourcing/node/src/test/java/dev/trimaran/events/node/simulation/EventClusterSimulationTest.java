@@ -75,7 +75,14 @@ class EventClusterSimulationTest {
   }
 
   @ParameterizedTest
-  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "CHECKPOINT_BEFORE_HANDLED")
+  @EnumSource(
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {
+        "CHECKPOINT_BEFORE_HANDLED",
+        "EARLIER_SCAVENGES_FORGOTTEN",
+        "MERGE_KEEPS_OLDER_ROW",
+        "DAMAGE_READ_AS_ABSENT"
+      })
   @Tag("slow")
   @Tag("soak")
   void eachPlantedBugIsFound(PlantedBug bug) {
@@ -106,6 +113,8 @@ class EventClusterSimulationTest {
       case DELETIONS_FORGOTTEN -> "revisions must increase|" + divergence;
       case TRUNCATED_AWAITED -> "a subscriber receives all visible events";
       case SCAVENGED_BY_THE_PRESENT -> "what scavenges took away";
+      case EARLIER_SCAVENGES_FORGOTTEN, MERGE_KEEPS_OLDER_ROW, DAMAGE_READ_AS_ABSENT ->
+          throw new IllegalArgumentException("TableSimulationTest finds this bug");
       case CHECKPOINT_BEFORE_HANDLED ->
           throw new IllegalArgumentException("this simulation has no consumer groups");
     };

@@ -157,7 +157,7 @@ class EventStoreFailuresTest {
 
   /** The new leader returns the events that the crashed leader acknowledged. */
   @Test
-  void aClientReadsItsOwnWritesAfterAFailover() {
+  void aClientReadsItsOwnWritesAfterAFailover() throws IOException {
     EventNode old = leader();
     write(old, append(ExpectedRevision.NO_STREAM, 1));
     cluster.crash(old.raft().view().self());
@@ -170,7 +170,7 @@ class EventStoreFailuresTest {
 
   /** The node recovers its events and its index from the logs of the other nodes. */
   @Test
-  void aNodeThatLostItsDirectoryRecoversEveryEvent() {
+  void aNodeThatLostItsDirectoryRecoversEveryEvent() throws IOException {
     EventNode leader = leader();
     for (long id = 0; id < 300; id++) {
       write(leader, append(ExpectedRevision.ANY, id));

@@ -23,6 +23,15 @@ class FailedForcesTest {
   }
 
   @Test
+  void aFailedFsyncOfTheTableStopsTheNode() {
+    cluster.simulation.disk(victim).failSyncsOf("events/table");
+    for (int id = 0; id < 40; id++) {
+      cluster.write(EventCluster.event("orders-" + id, id));
+    }
+    awaitStopBy("events/table/");
+  }
+
+  @Test
   void aFailedFsyncOfTheIndexStopsTheNode() {
     cluster.simulation.disk(victim).failSyncsOf("events/index");
     cluster.write("orders-1", 0, 100);

@@ -90,14 +90,14 @@ class ScavengeFailuresTest {
   }
 
   @Test
-  void aSecondStartReturnsTheRunningScavengeWhichIsRecordedOnce() {
+  void aSecondStartReturnsTheRunningScavengeWhichIsRecordedOnce() throws IOException {
     tenOfMany();
     Scavenging.Run run = cluster.scavenge();
     Scavenging.Run again = cluster.get(cluster.leader().scavenging().startAsync());
     assertThat(again).isEqualTo(new Scavenging.Run(run.id(), false));
     cluster.awaitScavenged(run);
     String history = "$scavenges-" + run.id();
-    cluster.await(() -> cluster.leader().reader().state(history).revision() == 5);
+    cluster.await(() -> EventCluster.positions(cluster.leader(), history).size() == 6);
     List<String> types =
         read(cluster.leader(), history, 0, Direction.FORWARDS).events().stream()
             .map(RecordedEvent::type)
@@ -235,7 +235,7 @@ class ScavengeFailuresTest {
   }
 
   @Test
-  void recognizesARetriedAppendAfterAScavenge() {
+  void recognizesARetriedAppendAfterAScavenge() throws IOException {
     tenOfMany();
     cluster.awaitScavenged(cluster.scavenge());
     CommandResult repeated = new Written(List.of(new StreamRevisions(STREAM, 5, 5)), 5, true);
@@ -261,7 +261,7 @@ class ScavengeFailuresTest {
   }
 
   @Test
-  void streamsReadTheSameBeforeAndAfterAScavenge() {
+  void streamsReadTheSameBeforeAndAfterAScavenge() throws IOException {
     tenOfMany();
     cluster.write("gone-1", 500, 540);
     cluster.write(EventCluster.metadata("gone-1", 2, "{\"$tb\":9223372036854775807}"));

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.base.memory.MemoryAccount;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.events.core.index.Candidates;
 import dev.trimaran.events.core.index.EventLocation;
 import dev.trimaran.events.core.index.Hashes;
 import dev.trimaran.events.core.index.Segment;
-import dev.trimaran.events.node.memory.TableMemory;
 import dev.trimaran.raft.node.model.DamagedFileException;
 import dev.trimaran.simulation.DiskSettings;
 import dev.trimaran.simulation.Simulation;
@@ -31,7 +31,8 @@ final class EventIndexSimulationTest {
 
   private static final NodeId NODE = new NodeId(1);
   private static final int SEGMENT = 100;
-  private static final IndexConfig CONFIG = new IndexConfig(5, SEGMENT, 4096, 3, 0, Hashes::stream);
+  private static final IndexConfig CONFIG =
+      new IndexConfig(5, SEGMENT, 4096, 3, 0, Hashes::stream, 1 << 20);
 
   /** The contents of a state machine checkpoint. */
   private record Checkpoint(long events, byte[] index) {}
@@ -49,7 +50,7 @@ final class EventIndexSimulationTest {
   void recoversToTheCheckpointAfterACrashAtAnyTime(long seed) throws IOException {
     Simulation simulation = new Simulation(seed);
     EventIndex index =
-        new EventIndex(simulation.world(NODE), CONFIG, 7, TableMemory.standalone(), failures::add);
+        new EventIndex(simulation.world(NODE), CONFIG, 7, MemoryAccount.forRoles(), failures::add);
     index.reset();
     Checkpoint checkpoint = new Checkpoint(0, index.capture().toBuffer().array());
     for (int life = 0; life < 15; life++) {
@@ -64,7 +65,7 @@ final class EventIndexSimulationTest {
       simulation.crash(NODE);
       index =
           new EventIndex(
-              simulation.world(NODE), CONFIG, 7, TableMemory.standalone(), failures::add);
+              simulation.world(NODE), CONFIG, 7, MemoryAccount.forRoles(), failures::add);
       assertThat(index.restore(checkpoint.events(), ByteBuffer.wrap(checkpoint.index()))).isTrue();
       assertThat(index.view().next()).isEqualTo(checkpoint.events());
       verify(index.view());
@@ -79,7 +80,7 @@ final class EventIndexSimulationTest {
   void readersSeePublishedEventsWhileSegmentsAreSealed() throws IOException {
     Simulation simulation = new Simulation(3);
     EventIndex index =
-        new EventIndex(simulation.world(NODE), CONFIG, 7, TableMemory.standalone(), failures::add);
+        new EventIndex(simulation.world(NODE), CONFIG, 7, MemoryAccount.forRoles(), failures::add);
     add(index, 1050);
     IndexView before = index.view();
     verify(before);
@@ -97,7 +98,7 @@ final class EventIndexSimulationTest {
   void rebuildsADamagedIndex(String damage) throws IOException {
     Simulation simulation = new Simulation(9);
     EventIndex index =
-        new EventIndex(simulation.world(NODE), CONFIG, 7, TableMemory.standalone(), failures::add);
+        new EventIndex(simulation.world(NODE), CONFIG, 7, MemoryAccount.forRoles(), failures::add);
     add(index, 550);
     simulation.run(Duration.ofSeconds(1));
     Checkpoint checkpoint = new Checkpoint(550, index.capture().toBuffer().array());
@@ -112,20 +113,28 @@ final class EventIndexSimulationTest {
       case "empty" -> disk.open(path, Disk.IoQueue.BULK).truncate(0, failure -> {});
       case "footer" -> simulation.disk(NODE).flipBit(path, size - 20, 3);
       case "directory" -> simulation.disk(NODE).flipBit(path, size - 60, 3);
-      default -> config = new IndexConfig(6, SEGMENT, 4096, 3, 0, Hashes::stream);
+      default -> config = new IndexConfig(6, SEGMENT, 4096, 3, 0, Hashes::stream, 1 << 20);
     }
     simulation.run(Duration.ofSeconds(1));
     index =
-        new EventIndex(simulation.world(NODE), config, 7, TableMemory.standalone(), failures::add);
+        new EventIndex(simulation.world(NODE), config, 7, MemoryAccount.forRoles(), failures::add);
+    if (!damage.equals("missing")) {
+      // A start reads no index file. The first read finds the damage, and deletes the file.
+      assertThat(index.restore(checkpoint.events(), ByteBuffer.wrap(checkpoint.index()))).isTrue();
+      IndexView damaged = index.view();
+      assertThatThrownBy(() -> verify(damaged)).isInstanceOf(DamagedFileException.class);
+      simulation.run(Duration.ofSeconds(1));
+    }
     assertThat(index.restore(checkpoint.events(), ByteBuffer.wrap(checkpoint.index()))).isFalse();
     assertThat(index.view().next()).isZero();
+    index.reset();
     add(index, 700);
     simulation.run(Duration.ofSeconds(1));
     verify(index.view());
     checkpoint = new Checkpoint(700, index.capture().toBuffer().array());
     simulation.crash(NODE);
     index =
-        new EventIndex(simulation.world(NODE), config, 7, TableMemory.standalone(), failures::add);
+        new EventIndex(simulation.world(NODE), config, 7, MemoryAccount.forRoles(), failures::add);
     assertThat(index.restore(checkpoint.events(), ByteBuffer.wrap(checkpoint.index()))).isTrue();
     verify(index.view());
   }
@@ -134,7 +143,7 @@ final class EventIndexSimulationTest {
   void neverReturnsDataFromACorruptBlock() throws IOException {
     Simulation simulation = new Simulation(9);
     EventIndex index =
-        new EventIndex(simulation.world(NODE), CONFIG, 7, TableMemory.standalone(), failures::add);
+        new EventIndex(simulation.world(NODE), CONFIG, 7, MemoryAccount.forRoles(), failures::add);
     add(index, 550);
     simulation.run(Duration.ofSeconds(1));
     String path = "index/00000000000000000200.idx";
@@ -148,7 +157,7 @@ final class EventIndexSimulationTest {
     simulation.run(Duration.ofSeconds(1));
     simulation.crash(NODE);
     index =
-        new EventIndex(simulation.world(NODE), CONFIG, 7, TableMemory.standalone(), failures::add);
+        new EventIndex(simulation.world(NODE), CONFIG, 7, MemoryAccount.forRoles(), failures::add);
     assertThat(index.restore(checkpoint.events(), ByteBuffer.wrap(checkpoint.index()))).isFalse();
   }
 
@@ -157,7 +166,7 @@ final class EventIndexSimulationTest {
   void reportsAFailedFsyncWhenDeletingACorruptFile() {
     Simulation simulation = new Simulation(9);
     EventIndex index =
-        new EventIndex(simulation.world(NODE), CONFIG, 7, TableMemory.standalone(), failures::add);
+        new EventIndex(simulation.world(NODE), CONFIG, 7, MemoryAccount.forRoles(), failures::add);
     add(index, 550);
     simulation.run(Duration.ofSeconds(1));
     simulation.disk(NODE).flipBit("index/00000000000000000200.idx", 40, 1);
@@ -174,14 +183,14 @@ final class EventIndexSimulationTest {
     Simulation simulation = new Simulation(9);
     simulation.disk(NODE).settings(DiskSettings.HEALTHY.withCapacity(room));
     EventIndex index =
-        new EventIndex(simulation.world(NODE), CONFIG, 7, TableMemory.standalone(), failures::add);
+        new EventIndex(simulation.world(NODE), CONFIG, 7, MemoryAccount.forRoles(), failures::add);
     add(index, 350);
     simulation.run(Duration.ofMinutes(1));
     verify(index.view());
     Checkpoint checkpoint = new Checkpoint(350, index.capture().toBuffer().array());
     simulation.crash(NODE);
     index =
-        new EventIndex(simulation.world(NODE), CONFIG, 7, TableMemory.standalone(), failures::add);
+        new EventIndex(simulation.world(NODE), CONFIG, 7, MemoryAccount.forRoles(), failures::add);
     assertThat(index.restore(checkpoint.events(), ByteBuffer.wrap(checkpoint.index()))).isTrue();
     simulation.run(Duration.ofMinutes(1));
     verify(index.view());
@@ -199,7 +208,7 @@ final class EventIndexSimulationTest {
     Simulation simulation = new Simulation(9);
     simulation.disk(NODE).settings(DiskSettings.HEALTHY.withFailures(0, 1));
     EventIndex index =
-        new EventIndex(simulation.world(NODE), CONFIG, 7, TableMemory.standalone(), failures::add);
+        new EventIndex(simulation.world(NODE), CONFIG, 7, MemoryAccount.forRoles(), failures::add);
     add(index, 350);
     simulation.run(Duration.ofSeconds(1));
     assertThat(failures).hasSize(1);

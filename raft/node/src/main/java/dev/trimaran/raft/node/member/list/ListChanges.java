@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  *       groups need only one joint configuration.
  *   <li>After a removal, a majority of the voters must be running each group. The change could
  *       otherwise never commit.
- *   <li>A change waits until every voter that stays has reported {@link #RELEASE}. Older releases
- *       take their members from their flags.
+ *   <li>A change waits until every voter that stays has reported {@link #FIRST_RELEASE}. Older
+ *       releases take their members from their flags.
  *   <li>A member is removed only after every group has demoted it. Peers reject a removed member,
  *       and a group that still counted it could lose its quorum.
  *   <li>A group's first voters are recorded once. Two different first configurations could elect
@@ -42,8 +42,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ListChanges {
 
-  /** The protocol release that this node reports. Release 0.2.0, which never reports, is 1. */
-  public static final int RELEASE = 2;
+  /** The first protocol release with this list: 0.3.0. Release 0.2.0, which never reports, is 1. */
+  private static final int FIRST_RELEASE = 2;
+
+  /** The protocol release that this node reports. It is 3 since 0.7.0. */
+  public static final int RELEASE = 3;
 
   /** The maximum number of members that have not been removed. */
   static final int MAX_MEMBERS = 64;
@@ -329,7 +332,7 @@ public final class ListChanges {
 
     List<String> old =
         list.members().stream()
-            .filter(member -> member.state() == State.VOTER && member.release() < RELEASE)
+            .filter(member -> member.state() == State.VOTER && member.release() < FIRST_RELEASE)
             .filter(member ->
                 !leaving.contains(member.id()) && replacementOf(list, member.id()).isEmpty())
             .map(ClusterMember::label)

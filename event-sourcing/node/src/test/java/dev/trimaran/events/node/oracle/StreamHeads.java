@@ -1,43 +1,21 @@
-package dev.trimaran.events.core.stream;
+package dev.trimaran.events.node.oracle;
 
 import dev.trimaran.base.Checks;
-import dev.trimaran.base.codec.DecodeException;
-import dev.trimaran.base.codec.Decoder;
-import dev.trimaran.base.codec.Encoder;
 import dev.trimaran.events.core.codec.MetadataJson;
-import dev.trimaran.events.core.model.CheckpointPiece;
 import dev.trimaran.events.core.model.ExpectedRevision;
-import dev.trimaran.events.core.model.PlantedBug;
 import dev.trimaran.events.core.model.StreamMetadata;
 import dev.trimaran.events.core.model.StreamState;
-import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
+import dev.trimaran.events.core.stream.NameHash;
+import dev.trimaran.events.core.stream.StreamKey;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Set;
 
 /**
  * The heads of all streams, keyed by the hash of the stream name. A <em>head</em> consists of the
  * stream's last revision, its deletion state and its retention limits. The table is split into
  * partitions that are resized independently, so that resizing never delays a command for long.
  */
-public final class StreamHeads {
-
-  /** The memory of a stream. Its metadata stream is a second stream. */
-  public static final int STREAM_BYTES = HeadTable.STREAM_BYTES;
-
-  /**
-   * The memory that is set aside for the scavenge of a stream that has metadata or a tombstone. It
-   * is counted in advance, so that a full store can be scavenged.
-   */
-  public static final int SCAVENGE_BYTES = 2 * STREAM_BYTES;
-
-  /** The memory of a stream's retention limits. */
-  public static final int METADATA_BYTES = 52 + SCAVENGE_BYTES;
-
-  /** The maximum memory that a write to a stream copies while a checkpoint shares the table. */
-  public static final int COPIED_BYTES = HeadTable.PAGE_BYTES;
+final class StreamHeads {
 
   private static final int PARTITION_COUNT = 256;
   private static final long KIND_MASK = 3;
@@ -59,8 +37,6 @@ public final class StreamHeads {
 
   /** The number of used slots in all partitions. */
   private long count;
-
-  private long tombstones;
 
   public StreamHeads(NameHash hash) {
     this.hash = hash;
@@ -114,7 +90,7 @@ public final class StreamHeads {
 
   /** Records that a stream was tombstoned (permanently deleted). */
   public void recordTombstone(StreamKey key) {
-    tombstones++;
+
     set(key, StreamState.Kind.TOMBSTONED, ExpectedRevision.TOMBSTONE);
   }
 
@@ -184,11 +160,6 @@ public final class StreamHeads {
     return ScavengedEvents.none(hash);
   }
 
-  /** Decodes the output of {@link ScavengedEvents#encode}. */
-  public ScavengedEvents scavenged(ByteBuffer encoded) throws DecodeException {
-    return ScavengedEvents.decode(hash, encoded);
-  }
-
   /**
    * Computes the set of events that a new scavenge removes from disk: the previously removed
    * events, plus all events that are currently hidden from readers. The last event of a stream that
@@ -232,96 +203,5 @@ public final class StreamHeads {
   /** Returns the number of known streams, including deleted streams. */
   public long count() {
     return count;
-  }
-
-  /** Returns an upper bound for the memory of the heads, including that of their scavenge. */
-  public long heapBytes() {
-    return (long) PARTITION_COUNT * HeadTable.PAGE_BYTES
-        + count * STREAM_BYTES
-        + (long) metadata.size() * METADATA_BYTES
-        + tombstones * SCAVENGE_BYTES;
-  }
-
-  public boolean contains(StreamKey key) {
-    return part(key).find(key) >= 0;
-  }
-
-  // ---- checkpoint
-
-  /** Takes a snapshot of the heads, called a checkpoint, as a sequence of pieces. */
-  public Iterator<CheckpointPiece> checkpoint() {
-    return checkpoint(Set.of());
-  }
-
-  /** Captures a checkpoint with deliberate bugs, which the tests must detect. */
-  public Iterator<CheckpointPiece> checkpoint(Set<PlantedBug> bugs) {
-    long droppedBits = bugs.contains(PlantedBug.DELETIONS_FORGOTTEN) ? KIND_MASK : 0;
-    List<StreamMetadata> described = List.copyOf(metadata);
-    ArrayDeque<CheckpointPiece> pieces = new ArrayDeque<>();
-    pieces.add(new CheckpointPiece(1, unused -> encode(described)));
-    for (HeadTable part : parts) {
-      pieces.add(encode(part.copy(), droppedBits));
-    }
-    return new Iterator<>() {
-      @Override
-      public boolean hasNext() {
-        return !pieces.isEmpty();
-      }
-
-      @Override
-      public CheckpointPiece next() {
-        return pieces.remove(); // Removal lets the pages that have been replaced become garbage.
-      }
-    };
-  }
-
-  private static ByteBuffer encode(List<StreamMetadata> described) {
-    var out = new Encoder(16 + 12 * described.size());
-    out.varint(described.size());
-    for (StreamMetadata entry : described) {
-      out.varint(entry.maxCount()).varint(entry.maxAgeSeconds()).varint(entry.truncateBefore());
-    }
-    return out.toBuffer();
-  }
-
-  private static CheckpointPiece encode(HeadTable table, long droppedBits) {
-    return table.encode((out, slot) -> {
-      long kept = table.state(slot) & ~droppedBits | droppedBits & StreamState.Kind.LIVE.ordinal();
-      out.varint(table.revision(slot) + 1).varint(kept);
-    });
-  }
-
-  /** Returns the number of pieces in a {@link #checkpoint}. */
-  public static int pieces() {
-    return PARTITION_COUNT + 1;
-  }
-
-  /**
-   * Loads one piece of a checkpoint. Pieces must be loaded in order, into an empty table.
-   *
-   * @param piece the index of the piece
-   */
-  public void restore(int piece, ByteBuffer encoded) throws DecodeException {
-    var in = new Decoder(encoded);
-    if (piece == 0) {
-      metadata.clear();
-      for (int remaining = in.count(3); remaining > 0; remaining--) {
-        metadata.add(new StreamMetadata(in.varint(), in.varint(), in.varint()));
-      }
-    } else {
-      int streams = in.count(18);
-      var part = new HeadTable(streams);
-      for (int i = 0; i < streams; i++) {
-        var key = new StreamKey(in.i64(), in.i64());
-        long revision = in.varint() - 1;
-        part.set(key, revision, in.varint());
-        if (revision == ExpectedRevision.TOMBSTONE) {
-          tombstones++;
-        }
-      }
-      parts[piece - 1] = part;
-      count += part.used();
-    }
-    in.end();
   }
 }

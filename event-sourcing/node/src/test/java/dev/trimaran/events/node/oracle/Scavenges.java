@@ -1,17 +1,10 @@
-package dev.trimaran.events.core.state;
+package dev.trimaran.events.node.oracle;
 
-import dev.trimaran.base.codec.DecodeException;
-import dev.trimaran.base.codec.Decoder;
-import dev.trimaran.base.codec.Encoder;
-import dev.trimaran.events.core.model.CheckpointPiece;
 import dev.trimaran.events.core.model.CommandResult.Written;
 import dev.trimaran.events.core.model.EventCommand;
-import dev.trimaran.events.core.model.EventId;
 import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.ScavengePoint;
 import dev.trimaran.events.core.model.StreamAppend;
-import dev.trimaran.events.core.stream.StreamHeads;
-import java.nio.ByteBuffer;
 
 /**
  * Tracks the latest scavenge point: the event in the log that starts a cleanup of deleted and
@@ -56,20 +49,5 @@ final class Scavenges {
         return;
       }
     }
-  }
-
-  CheckpointPiece checkpoint() {
-    ScavengePoint point = latest.point();
-    Encoder head = new Encoder(64).i64(point.id().high()).i64(point.id().low());
-    head.varint(point.revision() + 1).varint(point.position() + 1).flag(point.stopped());
-    return CheckpointPiece.of(head.toBuffer()).then(latest.removed().encode().withLength());
-  }
-
-  void restore(ByteBuffer encoded) throws DecodeException {
-    var in = new Decoder(encoded);
-    var id = new EventId(in.i64(), in.i64());
-    var point = new ScavengePoint(id, in.varint() - 1, in.varint() - 1, in.u8() == 1);
-    latest = new Scavenge(point, heads.scavenged(in.bytes()));
-    in.end();
   }
 }

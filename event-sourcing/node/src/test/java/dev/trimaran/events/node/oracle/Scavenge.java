@@ -1,7 +1,6 @@
-package dev.trimaran.events.core.state;
+package dev.trimaran.events.node.oracle;
 
 import dev.trimaran.events.core.model.ScavengePoint;
-import dev.trimaran.events.core.stream.ScavengedEvents;
 
 /**
  * The latest scavenge (cleanup of deleted and expired events) recorded in the log. The value is
@@ -9,4 +8,4 @@ import dev.trimaran.events.core.stream.ScavengedEvents;
  *
  * @param removed the events that this scavenge and earlier scavenges remove
  */
-public record Scavenge(ScavengePoint point, ScavengedEvents removed) {}
+record Scavenge(ScavengePoint point, ScavengedEvents removed) {}

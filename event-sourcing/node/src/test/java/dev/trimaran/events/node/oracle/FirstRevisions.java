@@ -1,9 +1,7 @@
-package dev.trimaran.events.core.stream;
+package dev.trimaran.events.node.oracle;
 
-import dev.trimaran.base.codec.DecodeException;
-import dev.trimaran.base.codec.Decoder;
-import dev.trimaran.events.core.model.CheckpointPiece;
 import dev.trimaran.events.core.model.StreamMetadata;
+import dev.trimaran.events.core.stream.StreamKey;
 
 /**
  * The first readable revision of each imported stream that has missing revisions.
@@ -13,13 +11,8 @@ import dev.trimaran.events.core.model.StreamMetadata;
  * events before a stream's last gap were therefore already hidden in the source, and this table
  * hides them too, whatever the stream's metadata says later.
  */
-public final class FirstRevisions {
+final class FirstRevisions {
   private final HeadTable table = new HeadTable();
-
-  /** Returns the memory that the table needs while it grows. */
-  public long heapBytes() {
-    return 2L * table.used() * HeadTable.STREAM_BYTES;
-  }
 
   public boolean isEmpty() {
     return table.used() == 0;
@@ -36,18 +29,5 @@ public final class FirstRevisions {
     return slot < 0 || table.revision(slot) <= limits.truncateBefore()
         ? limits
         : limits.withTruncateBefore(table.revision(slot));
-  }
-
-  /** Captures the number of streams, followed by the key and the first revision of each stream. */
-  public CheckpointPiece checkpoint() {
-    HeadTable frozen = table.copy();
-    return frozen.encode((out, slot) -> out.varint(frozen.revision(slot)));
-  }
-
-  /** Adds the streams of a {@link #checkpoint}. */
-  public void restore(Decoder in) throws DecodeException {
-    for (int remaining = in.count(17); remaining > 0; remaining--) {
-      set(new StreamKey(in.i64(), in.i64()), in.varint());
-    }
   }
 }

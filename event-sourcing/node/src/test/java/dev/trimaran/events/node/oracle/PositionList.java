@@ -1,9 +1,5 @@
-package dev.trimaran.events.core.condition;
+package dev.trimaran.events.node.oracle;
 
-import dev.trimaran.base.codec.DecodeException;
-import dev.trimaran.base.codec.Decoder;
-import dev.trimaran.base.codec.Encoder;
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
@@ -28,11 +24,6 @@ final class PositionList {
 
   long last() {
     return last;
-  }
-
-  /** Returns the memory of the positions, with their spare capacity and their index. */
-  long heapBytes() {
-    return 2L * size;
   }
 
   void add(long position) {
@@ -122,40 +113,5 @@ final class PositionList {
 
   Cursor cursor() {
     return new Cursor();
-  }
-
-  /**
-   * Returns an immutable view of the current contents. No copy is needed, because later additions
-   * are written after the captured bytes or to a new array.
-   */
-  FrozenPositions capture(String name) {
-    return new FrozenPositions(name, bytes, size, count);
-  }
-
-  /** An immutable snapshot of the positions of one tag or type. */
-  record FrozenPositions(String name, byte[] bytes, int size, int count) {
-
-    ByteBuffer header() {
-      return new Encoder(name.length() + 24).string(name).varint(count).varint(size).toBuffer();
-    }
-
-    ByteBuffer positions() {
-      return ByteBuffer.wrap(bytes, 0, size);
-    }
-  }
-
-  static PositionList decode(Decoder in) throws DecodeException {
-    var list = new PositionList();
-    long count = in.varint();
-    var differences = new Decoder(in.bytes());
-    for (long i = 0; i < count; i++) {
-      long difference = differences.varint();
-      if (difference <= 0) {
-        throw new DecodeException("positions are not in ascending order", 0);
-      }
-      list.add(list.last + difference);
-    }
-    differences.end();
-    return list;
   }
 }

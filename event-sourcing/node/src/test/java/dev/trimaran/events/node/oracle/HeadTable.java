@@ -1,12 +1,9 @@
-package dev.trimaran.events.core.stream;
+package dev.trimaran.events.node.oracle;
 
 import dev.trimaran.base.Checks;
-import dev.trimaran.base.codec.Encoder;
 import dev.trimaran.base.random.SeededRandomness;
-import dev.trimaran.events.core.model.CheckpointPiece;
-import java.nio.ByteBuffer;
+import dev.trimaran.events.core.stream.StreamKey;
 import java.util.BitSet;
-import java.util.function.ObjIntConsumer;
 
 /**
  * A hash table that stores the current state of streams. {@link StreamHeads} distributes all
@@ -23,14 +20,6 @@ final class HeadTable {
   static final int LONGS_PER_SLOT = 4;
   private static final int PAGE_SLOTS = 16;
   private static final int PAGE_LONGS = PAGE_SLOTS * LONGS_PER_SLOT;
-
-  /** The memory of a page, with its header and the reference to it. */
-  static final int PAGE_BYTES = PAGE_LONGS * Long.BYTES + 20;
-
-  /** The memory for each stream at the lowest load factor, which is 64%. */
-  static final int STREAM_BYTES = 52;
-
-  private static final int LONGS_PER_ENCODED_PART = 4096;
 
   private long[][] pages;
 
@@ -162,26 +151,5 @@ final class HeadTable {
   HeadTable copy() {
     shared.set(0, pages.length);
     return new HeadTable(this);
-  }
-
-  /**
-   * Encodes the number of streams, and each stream's key and values. The table must not change
-   * afterward.
-   *
-   * @param values writes the values in a slot
-   */
-  CheckpointPiece encode(ObjIntConsumer<Encoder> values) {
-    int parts = Math.ceilDiv(end(), LONGS_PER_ENCODED_PART);
-    return CheckpointPiece.ofVarint(used)
-        .then(new CheckpointPiece(parts, part -> encode(part * LONGS_PER_ENCODED_PART, values)));
-  }
-
-  private ByteBuffer encode(int from, ObjIntConsumer<Encoder> values) {
-    int to = Math.min(end(), from + LONGS_PER_ENCODED_PART);
-    var out = new Encoder(6 * (to - from));
-    for (int slot = next(from); slot >= 0 && slot < to; slot = next(slot + LONGS_PER_SLOT)) {
-      values.accept(out.i64(get(slot)).i64(get(slot + 1)), slot);
-    }
-    return out.toBuffer();
   }
 }
