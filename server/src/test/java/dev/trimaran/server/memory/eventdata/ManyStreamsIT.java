@@ -244,7 +244,8 @@ class ManyStreamsIT {
                   Path.of("../trimaran").toAbsolutePath().toString())
               : ChildJvm.serverWithG1("256m");
       Program program =
-          new Program("trimaran", command, Map.of(), Program.Flags.EVENTS).with("server");
+          new Program("trimaran", command, Map.of(), Program.Flags.EVENTS)
+              .with("server", "--cache-shards=1");
       cluster =
           ClusterUnderTest.prepare(
               new ClusterSpec(program, Set.of(Role.values()), 1, 1, false, Await.TIMEOUT),
