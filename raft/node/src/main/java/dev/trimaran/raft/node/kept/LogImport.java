@@ -43,6 +43,9 @@ public final class LogImport implements Poller, Wal.Listener, SnapshotStore.List
   /** The maximum number of batches that may be waiting for the disk. */
   private static final int MAX_PENDING_BATCHES = 4;
 
+  /** How often postponed entries are offered again, as a running node does. */
+  private static final long RETRY_NANOS = 1_000_000_000;
+
   private enum Stage {
     ENTRIES,
     END,
@@ -132,7 +135,10 @@ public final class LogImport implements Poller, Wal.Listener, SnapshotStore.List
         throw new IOException(
             "the disk is too full for this log; free space on it, then try again");
       }
-      return hasMoreWork ? nowNanos : IDLE;
+      if (hasMoreWork) {
+        return nowNanos;
+      }
+      return waiting.isEmpty() ? IDLE : nowNanos + RETRY_NANOS;
     } catch (IOException e) {
       failed(e);
       return IDLE;
