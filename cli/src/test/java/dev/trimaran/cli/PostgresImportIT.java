@@ -106,7 +106,7 @@ class PostgresImportIT {
         .awaitNote("following changes");
   }
 
-  private long revision(String stream) {
+  private long revision(String stream) throws IOException {
     return target.parts().reader().state(stream).revision();
   }
 

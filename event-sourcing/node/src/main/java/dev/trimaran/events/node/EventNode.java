@@ -34,6 +34,7 @@ import dev.trimaran.raft.node.shared.Subdirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -194,10 +195,12 @@ public final class EventNode implements AutoCloseable {
     try {
       raft = groups.start(config.raft(), storage.machine);
     } catch (UncheckedIOException e) {
+      storage.machine.table().discard(); // The runs may be what has filled the disk.
+
       storage.close();
       throw new IOException(
           "cannot rebuild the event store's table and index from its log: "
-              + e.getCause().getMessage(),
+              + Objects.requireNonNull(e.getCause()).getMessage(),
           e);
     } catch (IOException | RuntimeException e) {
       storage.close();

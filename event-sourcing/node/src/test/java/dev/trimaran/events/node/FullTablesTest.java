@@ -184,6 +184,18 @@ class FullTablesTest {
   }
 
   @Test
+  void aRepeatedReportGrantsItsRoomOnlyOnce() throws IOException {
+    try (NodeOnFiles running = start(32 << 20)) {
+      EventNode node = running.node();
+      var stalled = new TableMemory.Report(SHARE, 10_000, false, true);
+      node.tables().onReport(TWO, "n2", stalled);
+      write(node, newStreams("s-", 100));
+      node.tables().onReport(TWO, "n2", stalled);
+      assertFull(node, newStreams("s-", 100));
+    }
+  }
+
+  @Test
   void theLastReportOfASilentMemberStillBinds() throws IOException {
     try (NodeOnFiles running = start(32 << 20)) {
       EventNode node = running.node();

@@ -52,7 +52,9 @@ record TagIndex(EventLog log) {
   /** An event has at most 64 tags, and the block takes as many tags as a hash. */
   private static final int MAX_TAGS = 64;
 
-  /** A server keeps each distinct tag in memory, and the smallest server holds about 15,000. */
+  /**
+   * A server of release 0.6.0 keeps each distinct tag in memory, and may hold only about 15,000.
+   */
   private static final int DISTINCT_TAGS = 1 << 12;
 
   private static final int BATCH = 256;

@@ -304,7 +304,6 @@ public final class Deduplication {
   public void restore(Decoder in) throws DecodeException {
     buckets = new int[1];
     count = 0;
-
     for (int remaining = in.count(26); remaining > 0; remaining--) {
       var id = new EventId(in.i64(), in.i64());
       // Only the low half of the stream key is stored. That half is enough to distinguish two

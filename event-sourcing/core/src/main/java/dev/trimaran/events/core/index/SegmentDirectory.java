@@ -41,12 +41,10 @@ public final class SegmentDirectory {
   private static final int BYTES_PER_BLOCK = 44;
 
   private final Head head;
-
   private final List<Fences> sections;
 
   private SegmentDirectory(Head head, List<Fences> sections) {
     this.head = head;
-
     this.sections = sections;
   }
 
@@ -92,7 +90,6 @@ public final class SegmentDirectory {
     for (Section unused : Section.values()) {
       sections.add(fences(in));
     }
-
     in.end();
     return new SegmentDirectory(head, sections);
   }
@@ -218,12 +215,10 @@ public final class SegmentDirectory {
   static final class Builder {
 
     private final Head head;
-
     private final List<Blocks> sections = new ArrayList<>();
 
     Builder(Head head) {
       this.head = head;
-
       for (Section unused : Section.values()) {
         sections.add(new Blocks(new ArrayList<>(), new ArrayList<>()));
       }

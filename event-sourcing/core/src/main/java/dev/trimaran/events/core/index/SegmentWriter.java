@@ -106,7 +106,6 @@ public final class SegmentWriter {
     while (from < sorted.length) {
       long hash = segment.streams().hash(sorted[from]);
       int end = endOfStream(from);
-
       stream(hash, from, end);
       from = end;
     }
@@ -171,7 +170,6 @@ public final class SegmentWriter {
     terms.sort(Comparator.comparingLong(Hashed::hash).thenComparing(Hashed::term));
     for (Hashed hashed : terms) {
       long hash = hashed.hash;
-
       if (block.size() == 0) {
         directory.begin(Section.TERMS, hash, 0);
       }

@@ -17,7 +17,9 @@ import dev.trimaran.events.core.table.Row;
 import dev.trimaran.events.core.table.RowKey;
 import dev.trimaran.events.core.table.Rows;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A decoded copy of one stream's row. A deleted stream keeps its row, because its revisions
@@ -33,7 +35,10 @@ public final class StreamRow {
 
   private final String name;
   private final RowKey key;
-  private boolean isStored;
+
+  /** The row as it was last read or written, or null if the table has none. */
+  private byte @Nullable [] stored;
+
   private StreamState state = StreamState.ABSENT;
   private StreamMetadata limits = StreamMetadata.NONE;
 
@@ -71,7 +76,8 @@ public final class StreamRow {
   /** Replaces this copy with the stream's row in {@code rows}, if there is one. */
   public <X extends Exception> void refresh(Rows<X> rows) throws X {
     Row row = rows.seek(key, Direction.FORWARDS);
-    if (row != null) {
+    if (row != null && !Arrays.equals(row.value(), stored)) {
+      stored = row.value();
       try {
         decode(new Decoder(ByteBuffer.wrap(row.value())));
       } catch (DecodeException e) {
@@ -90,7 +96,7 @@ public final class StreamRow {
 
   /** Returns whether the table has this row. */
   public boolean isStored() {
-    return isStored;
+    return stored != null;
   }
 
   public StreamState state() {
@@ -201,12 +207,12 @@ public final class StreamRow {
       out.varint(limits.maxCount()).varint(limits.maxAgeSeconds()).varint(limits.truncateBefore());
       scavenged.encode(out.varint(firstRevision));
     }
-    changed.put(new Row(key, out.copy()));
-    isStored = true;
+    stored = out.copy();
+    changed.put(new Row(key, stored));
   }
 
   private void decode(Decoder in) throws DecodeException {
-    isStored = true;
+
     state = new StreamState(KINDS[in.u8()], in.varint() - 1);
     lastPosition = in.varint() - 1;
     spanRevision = in.varint();

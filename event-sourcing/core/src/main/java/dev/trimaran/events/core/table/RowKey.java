@@ -1,9 +1,12 @@
 package dev.trimaran.events.core.table;
 
-/** The key of a row: the 128-bit hash of a name, and a number that orders the rows of that name. */
+/**
+ * The key of a row: the 128-bit hash of a name, and a non-negative number that orders the rows of
+ * that name.
+ */
 public record RowKey(long high, long low, long number) implements Comparable<RowKey> {
 
-  public RowKey withNumber(long newNumber) {
+  RowKey withNumber(long newNumber) {
     return new RowKey(high, low, newNumber);
   }
 

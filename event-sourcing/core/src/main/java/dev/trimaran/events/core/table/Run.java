@@ -17,6 +17,9 @@ import java.util.List;
  */
 public record Run(long id, long bytes, int rootBytes, int height, long maxNumber) {
 
+  /** A higher ratio leaves fewer runs for a lookup to search, but rewrites rows more often. */
+  private static final int SIZE_RATIO = 3;
+
   public void encode(Encoder out) {
     out.i64(id).varint(bytes).i32(rootBytes).u8(height).varint(maxNumber);
   }
@@ -27,8 +30,8 @@ public record Run(long id, long bytes, int rootBytes, int height, long maxNumber
 
   /**
    * Returns how many of the newest runs should be merged, or 0 for none. Afterward, each run is
-   * larger than all newer runs together. Both the number of runs and the number of times that a row
-   * is rewritten are therefore logarithmic.
+   * several times larger than all newer runs together. Both the number of runs and the number of
+   * times that a row is rewritten are therefore logarithmic.
    *
    * @param maxBytes the maximum total size of the merged runs
    */
@@ -37,7 +40,7 @@ public record Run(long id, long bytes, int rootBytes, int height, long maxNumber
     long newerBytes = 0;
     for (int i = 0; i < newestFirst.size(); i++) {
       long bytes = newestFirst.get(i).bytes;
-      if (bytes <= newerBytes && bytes + newerBytes <= maxBytes) {
+      if (bytes <= SIZE_RATIO * newerBytes && bytes + newerBytes <= maxBytes) {
         count = i + 1;
       }
       newerBytes += bytes;

@@ -126,7 +126,6 @@ final class ScavengePropertyTest {
   }
 
   private Set<Line> gone() {
-
     Set<Line> gone = new HashSet<>();
     for (Line line : life.events) {
       if (life.state.scavenged(line.stream).contains(line.revision, line.created)) {

@@ -115,7 +115,7 @@ final class RunTest {
   @Test
   void aMergeStaysWithinTheGivenSpace() {
     List<Run> runs =
-        LongStream.of(10, 10, 20, 41).mapToObj(bytes -> new Run(0, bytes, 1, 1, 0)).toList();
+        LongStream.of(10, 10, 20, 121).mapToObj(bytes -> new Run(0, bytes, 1, 1, 0)).toList();
     assertThat(Run.countToMerge(runs, 1000)).isEqualTo(3);
     assertThat(Run.countToMerge(runs, 39)).isEqualTo(2);
     assertThat(Run.countToMerge(runs, 19)).isZero();

@@ -160,6 +160,7 @@ final class GroupWrites {
                   : failure;
           boolean mayPass =
               cause instanceof StoreFullException
+                  || cause instanceof IOException
                   || (cause instanceof RaftException raft
                       && raft.reason() != RaftException.Reason.STOPPED);
           if (mayPass && isRunning.getAsBoolean()) {

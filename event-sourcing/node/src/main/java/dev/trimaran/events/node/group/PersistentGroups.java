@@ -75,6 +75,9 @@ public final class PersistentGroups implements AutoCloseable {
 
   private boolean closed;
 
+  /** Limits the log to one warning for each outage. */
+  private boolean hasLoadFailed;
+
   private PersistentGroups(GroupContext context) {
     this.context = context;
     this.idleMemory = context.memory().account().pool(Purpose.EVENT_DATA).newReservation();
@@ -167,11 +170,15 @@ public final class PersistentGroups implements AutoCloseable {
       registry = newRegistry;
       idleMemory.set(newRegistry.all().stream().mapToLong(GroupMemory::idleBytes).sum());
       term = leaderTerm;
+      hasLoadFailed = false;
       changed.signalAll();
       LOG.info("this node is the leader and started {} persistent subscriptions", runners.size());
     } catch (IOException | ExecutionException | TimeoutException | IllegalArgumentException e) {
-      LOG.warn(
-          "the persistent subscriptions could not be read: {}; trying again soon", e.toString());
+      if (!hasLoadFailed) {
+        LOG.warn(
+            "the persistent subscriptions could not be read: {}; trying again soon", e.toString());
+      }
+      hasLoadFailed = true;
       unload(
           GroupConsumer.CloseReason.LEADERSHIP_LOST); // stop any groups that were already started
     }

@@ -30,6 +30,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.locks.StampedLock;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Adapts the event store to Raft's state machine interface. A single thread applies commands in log
@@ -39,6 +41,8 @@ import org.jspecify.annotations.Nullable;
  * holding that lock.
  */
 public final class EventMachine implements StateMachine, Heads {
+
+  private static final Logger LOG = LoggerFactory.getLogger(EventMachine.class);
 
   private static final Runnable NOTHING = () -> {};
 
@@ -53,9 +57,7 @@ public final class EventMachine implements StateMachine, Heads {
   /** Makes the Raft node offer the postponed entries again. */
   private volatile Runnable retry = NOTHING;
 
-  /**
-   * Whether {@link #onStarted} has been called. Until then, a caller may be blocked in a replay.
-   */
+  /** False while the start of the node may be blocked in a replay. */
   private volatile boolean isStarted;
 
   /** The log index at the end of the latest batch. */
@@ -128,6 +130,7 @@ public final class EventMachine implements StateMachine, Heads {
       return count;
     } catch (IOException e) {
       if (isStarted) {
+        LOG.warn("postponing entries, because the table cannot be read: {}", e.getMessage());
         return 0; // The node tries again periodically, and after a repair.
       }
       throw new UncheckedIOException(e);

@@ -74,7 +74,6 @@ final class EventSnapshot implements StateMachine.Snapshot {
 
   @Override
   public void close() {
-
     unsent = EMPTY;
     piece = NO_PIECE;
     pieces = List.<CheckpointPiece>of().iterator();

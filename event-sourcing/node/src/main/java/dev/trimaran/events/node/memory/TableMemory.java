@@ -25,9 +25,9 @@ import org.slf4j.LoggerFactory;
  * always applied, and every member proposes commands, so every member enforces the lowest limit in
  * the cluster.
  *
- * <p>A deletion frees no memory, but needs some. Deletions and system streams therefore have a
- * reserve beyond the limit. It counts from the start of the process, so that a store that was
- * opened with more data than its share has a reserve too.
+ * <p>An erasure may need memory, and on a legacy member so do deletions and system streams. They
+ * therefore have a reserve beyond the limit. It counts from the start of the process, so that a
+ * store that was opened with more data than its share has a reserve too.
  */
 public final class TableMemory {
 
@@ -52,8 +52,9 @@ public final class TableMemory {
    * Another member.
    *
    * @param maxLegacyBytes the {@link #legacyBytes} at which a legacy member is full
+   * @param writtenBefore the {@link #writtenBytes} when the report last changed
    */
-  private record Peer(String name, Report report, long maxLegacyBytes) {}
+  private record Peer(String name, Report report, long maxLegacyBytes, long writtenBefore) {}
 
   private final MemoryAccount account;
   private final MemoryPool pool;
@@ -67,6 +68,9 @@ public final class TableMemory {
 
   /** The growth of the admitted commands that have not been applied yet. */
   private long pendingBytes;
+
+  /** The growth of all admitted commands that have been applied. */
+  private long writtenBytes;
 
   private long usedReserveBytes;
 
@@ -122,10 +126,16 @@ public final class TableMemory {
 
   /** Each report corrects the upper bound, which then has to cover only the growth since. */
   public synchronized void onReport(NodeId member, String name, Report report) {
-    // A member that is catching up reports too much room.
+    Peer last = peers.get(member);
+    long before = last != null && last.report.equals(report) ? last.writtenBefore : writtenBytes;
+    // A member that applies nothing repeats its report, while all other members use up that room.
+    long unreported = (writtenBytes - before) * peers.size();
+    // A member that is catching up also reports too much room.
     long room =
-        Math.min(report.roomBytes, report.limitBytes - pool.usedBytes() - legacyStreamBytes);
-    peers.put(member, new Peer(name, report, report.isLegacy ? legacyBytes() + room : 0));
+        Math.min(
+            report.roomBytes - unreported,
+            report.limitBytes - pool.usedBytes() - legacyStreamBytes);
+    peers.put(member, new Peer(name, report, report.isLegacy ? legacyBytes() + room : 0, before));
     onPeersChanged();
   }
 
@@ -138,11 +148,11 @@ public final class TableMemory {
   public synchronized void onSilence(NodeId member, String name, boolean mayBeLegacy) {
     Peer last =
         peers.getOrDefault(
-            member, new Peer(name, new Report(limitBytes, 0, false, true), limitBytes));
+            member, new Peer(name, new Report(limitBytes, 0, false, true), limitBytes, 0));
     var report =
         new Report(
             last.report.limitBytes, Long.MAX_VALUE, false, mayBeLegacy && last.report.isLegacy);
-    peers.put(member, new Peer(name, report, last.maxLegacyBytes));
+    peers.put(member, new Peer(name, report, last.maxLegacyBytes, 0));
     onPeersChanged();
   }
 
@@ -163,7 +173,7 @@ public final class TableMemory {
 
   /** Returns the member with the least room, which may be this node. */
   private Peer fullest() {
-    return Stream.concat(Stream.of(new Peer("this node", report(), 0)), peers.values().stream())
+    return Stream.concat(Stream.of(new Peer("this node", report(), 0, 0)), peers.values().stream())
         .min(Comparator.comparingLong(this::roomBytes))
         .orElseThrow();
   }
@@ -187,7 +197,9 @@ public final class TableMemory {
     public void finish(boolean mayHaveGrown) {
       synchronized (TableMemory.this) {
         pendingBytes -= bytes;
-        if (!mayHaveGrown) {
+        if (mayHaveGrown) {
+          writtenBytes += bytes;
+        } else {
           usedReserveBytes -= fromReserve;
         }
       }

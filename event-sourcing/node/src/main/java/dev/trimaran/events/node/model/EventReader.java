@@ -62,10 +62,10 @@ public interface EventReader {
     return awaitBeyond(position, timeout);
   }
 
-  /** Returns the current state of a stream, without disk access. */
+  /** Returns the current state of a stream. */
   StreamState state(String stream) throws IOException;
 
-  /** Returns the limits in a stream's current metadata, without disk access. */
+  /** Returns the limits in a stream's current metadata. */
   StreamMetadata metadata(String stream) throws IOException;
 
   /**

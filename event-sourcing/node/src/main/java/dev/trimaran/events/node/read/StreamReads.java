@@ -271,7 +271,6 @@ final class StreamReads {
       for (int i = end; complete && i < to; i++) {
         fetched.add(positions[i] == NONE ? null : findAfterCollision(low + i));
       }
-
       return fetched;
     }
 

@@ -61,7 +61,7 @@ final class StreamSearch {
       position = end.position();
       spanStart = heads.keys().spanStart(position);
     }
-    Segment<IOException> segment = view.segments().get(view.numberAt(position));
+    Segment<IOException> segment = view.anySegmentAt(position);
     segment.find(hash, candidates);
     position = segment.first() - 1;
     return true;

@@ -30,15 +30,12 @@ public final class ScavengeRuns implements Scavenging {
   private static final int MAX_ATTEMPTS = 5;
 
   private final Scavenger scavenger;
-
   private final Heads heads;
   private final EventWriter writer;
   private final World world;
 
   public ScavengeRuns(Scavenger scavenger, Heads heads, EventWriter writer, World world) {
-
     this.scavenger = scavenger;
-
     this.heads = heads;
     this.writer = writer;
     this.world = world;

@@ -223,7 +223,7 @@ public final class EventIndex implements IndexSink {
     }
   }
 
-  @Override
+  /** Offers a command that has recorded events to the cache. Nobody may modify it afterward. */
   public void cache(long entry, ByteBuffer command) {
     recent.add(entry, command);
   }
@@ -251,11 +251,11 @@ public final class EventIndex implements IndexSink {
 
   /** Creates an {@link IndexSink} that rebuilds one segment, given the segment's first position. */
   public SegmentRefill refill(long first) {
-    var empty = new OpenSegment(first, view.segmentAt(first).size(), secret);
+    var empty = new OpenSegment(first, view.anySegmentAt(first).size(), secret);
     return new SegmentRefill(empty, this::indexedEvent, sealer::seal);
   }
 
-  @Override
+  /** Makes all events that have been added so far visible to readers. */
   public void publish() {
     if (next > view.next()) {
       addBatch();
@@ -286,8 +286,8 @@ public final class EventIndex implements IndexSink {
   }
 
   /**
-   * One command can fill segments faster than they are written. The pause has a maximum, so that
-   * committed entries are applied even if the index cannot be written.
+   * One command can fill segments faster than they are written. The pause has a maximum, because
+   * readers wait for that command.
    */
   private void awaitBacklog() {
     sealed.drainPermits();
@@ -310,19 +310,16 @@ public final class EventIndex implements IndexSink {
   /** Measures the full segments, after their list has changed. */
   private synchronized void measureSegments() {
     long backlog = 0;
-
     for (Segment<IOException> segment : view.segments().subList(0, view.segments().size() - 1)) {
       if (segment instanceof MemorySegment full) {
         backlog += full.heapBytes();
       }
     }
     backlogBytes = backlog;
-
     publishSize();
   }
 
   private synchronized void publishSize() {
-
     long sealing = backlogBytes == 0 ? 0 : (long) SEALING_BYTES_PER_EVENT * config.segmentEvents();
     reservation.set(newest().heapBytes() + backlogBytes + sealing);
   }

@@ -21,6 +21,11 @@ public record IndexView(List<Segment<IOException>> segments, long next) {
   /** Returns the segment that contains a position. */
   public Segment<IOException> segmentAt(long position) {
     Checks.argument(position >= 0 && position < next, "the position must be in the index");
+    return anySegmentAt(position);
+  }
+
+  /** Like {@link #segmentAt}, but also for a position that is not published yet. */
+  public Segment<IOException> anySegmentAt(long position) {
     return segments.get(numberAt(position));
   }
 

@@ -31,8 +31,7 @@ final class ScrubbedIndex implements ScrubbedFiles {
   @Override
   public List<String> list() {
     return view.get().segments().stream()
-        .filter(segment ->
-            segment instanceof SealedSegment<IOException> && segment.first() < view.get().next())
+        .filter(segment -> segment instanceof SealedSegment<IOException>)
         .map(segment -> IndexFileNames.path(segment.first()))
         .toList();
   }
@@ -45,7 +44,7 @@ final class ScrubbedIndex implements ScrubbedFiles {
   @Override
   public FileCheck check(String name) {
     long first = IndexFileNames.first(name);
-    int events = view.get().segmentAt(first).size();
+    int events = view.get().anySegmentAt(first).size();
     return FileCheck.inOneStep(() -> files.verify(first, events));
   }
 

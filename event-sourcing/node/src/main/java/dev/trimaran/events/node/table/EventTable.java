@@ -31,8 +31,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>A failed read is an exception, never an absent row. After damage, every read fails, so that
  *       clients use another node until the table has been replaced.
  *   <li>At most two buffers of changed rows and one batch are in memory; see {@link #hasRoom}.
- *   <li>A merged run is closed at once, and a reader that meets it starts over with the new layers.
- *       Its file stays until a checkpoint without it is durable, or a crash would force a replay.
+ *   <li>An input of a finished merge is closed at once, and a reader that meets it starts over with
+ *       the new layers. Its file stays until a checkpoint without it is durable, or a crash would
+ *       force a replay.
  * </ol>
  */
 public final class EventTable implements Rows<IOException> {
@@ -233,7 +234,7 @@ public final class EventTable implements Rows<IOException> {
     List<String> own = layers.runs().stream().map(RunFile::path).toList();
     for (String name : context.world().disk().list(TableContext.DIRECTORY)) {
       String path = TableContext.DIRECTORY + "/" + name;
-      if (!own.contains(path)) {
+      if (name.endsWith(TableContext.SUFFIX) && !own.contains(path)) {
         context.delete(path);
       }
     }

@@ -31,6 +31,9 @@ final class RunFile implements Rows<IOException> {
   private final DiskFile file;
   private final RunReader<IOException> cached;
 
+  /** Every lookup starts at the root, so it stays outside the cache and its lock. */
+  private volatile @Nullable ByteBuffer root;
+
   RunFile(TableContext context, Run run, DiskFile file) {
     this.context = context;
     this.file = file;
@@ -63,6 +66,14 @@ final class RunFile implements Rows<IOException> {
   }
 
   private ByteBuffer cachedBlock(long offset, int bytes) throws IOException {
+    if (offset + bytes == run().bytes()) {
+      ByteBuffer known = root;
+      if (known == null) {
+        known = block(offset, bytes);
+        root = known;
+      }
+      return known;
+    }
     var key = new IndexCaches.BlockKey(run().id(), offset);
     ByteBuffer block = context.blocks().get(key);
     if (block == null) {

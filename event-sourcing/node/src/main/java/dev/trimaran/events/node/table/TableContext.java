@@ -27,9 +27,10 @@ public record TableContext(
     Consumer<IOException> onFailure) {
 
   static final String DIRECTORY = "table";
+  static final String SUFFIX = ".run";
 
   static String path(long id) {
-    return String.format(Locale.ROOT, "%s/%016x.run", DIRECTORY, id);
+    return String.format(Locale.ROOT, "%s/%016x%s", DIRECTORY, id, SUFFIX);
   }
 
   void delete(String path) {

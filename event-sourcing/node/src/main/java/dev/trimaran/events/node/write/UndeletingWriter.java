@@ -10,6 +10,7 @@ import dev.trimaran.events.core.model.StreamState;
 import dev.trimaran.events.node.memory.WriteMemory;
 import dev.trimaran.events.node.model.EventReader;
 import dev.trimaran.events.node.model.EventWriter;
+import dev.trimaran.events.node.model.ReadMeter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -34,6 +35,11 @@ public final class UndeletingWriter implements EventWriter {
   /** The maximum number of attempts if other clients keep deleting and restoring the stream. */
   private static final int MAX_ATTEMPTS = 3;
 
+  /** A lookup may wait for the disk, so the caller's event loop makes only a few of them. */
+  private static final int MAX_INLINE_LOOKUPS = 100;
+
+  private static final int QUEUED_STREAM_BYTES = 96;
+
   private final EventWriter writer;
   private final EventReader reader;
   private final Truncation truncation;
@@ -47,7 +53,9 @@ public final class UndeletingWriter implements EventWriter {
 
   @Override
   public CompletableFuture<CommandResult> write(EventCommand command) {
-    boolean mustWait = !queue.isEmpty() && queue.containsAny(streams(command));
+    int lookups = command instanceof EventCommand.Append append ? append.writes().size() : 0;
+    boolean mustWait =
+        lookups > MAX_INLINE_LOOKUPS || (!queue.isEmpty() && queue.containsAny(streams(command)));
     try {
       if (!mustWait && deletedStreams(command).isEmpty()) {
         return writer.write(command);
@@ -55,6 +63,7 @@ public final class UndeletingWriter implements EventWriter {
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
     }
+    ReadMeter.reserve((long) lookups * QUEUED_STREAM_BYTES);
     var result = new CompletableFuture<CommandResult>();
     var submitted = new CompletableFuture<Void>();
     CompletableFuture<Void> turn = queue.join(streams(command), submitted);
@@ -98,7 +107,11 @@ public final class UndeletingWriter implements EventWriter {
       throws IOException {
     if (command instanceof EventCommand.Append append) {
       for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-        CommandResult outcome = writeWithMetadata(append);
+        List<String> deleted = deletedStreams(append);
+        if (deleted.isEmpty()) {
+          break;
+        }
+        CommandResult outcome = writeWithMetadata(append, deleted);
         if (outcome != null) {
           result.complete(outcome);
           return;
@@ -120,19 +133,16 @@ public final class UndeletingWriter implements EventWriter {
    * Writes the command together with the metadata update. Returns null if the command must be
    * retried or written without the update.
    */
-  private @Nullable CommandResult writeWithMetadata(EventCommand.Append append) throws IOException {
+  private @Nullable CommandResult writeWithMetadata(
+      EventCommand.Append append, List<String> deleted) throws IOException {
     List<StreamAppend> writes = new ArrayList<>(append.writes());
-    for (String stream : deletedStreams(append)) {
+    for (String stream : deleted) {
       writes.add(truncation.before(stream, reader.state(stream).revision() + 1));
-    }
-    int added = writes.size() - append.writes().size();
-    if (added == 0) {
-      return null; // another client has changed the stream
     }
     try {
       var command = new EventCommand.Append(append.created(), writes, append.condition());
       return switch (writer.write(command).join()) {
-        case CommandResult.Written written -> withoutMetadataWrites(written, added);
+        case CommandResult.Written written -> withoutMetadataWrites(written, deleted.size());
         case CommandResult.ConditionFailed failed -> failed;
         // Either an expected revision did not match (the client's or the metadata stream's), or the
         // append is a retry. In each case, writing the command without the metadata update produces

@@ -26,7 +26,11 @@ class DamagedTableTest {
     DiskFaults disk = cluster.simulation.disk(id);
     cluster.simulation.run(Duration.ofSeconds(2));
     List<String> runs = disk.paths().stream().filter(path -> path.endsWith(".run")).toList();
-    runs.forEach(path -> disk.flipBit(path, disk.size(path) - 1, 0));
+    for (String path : runs) {
+      for (long at = 0; at < disk.size(path); at += 32) {
+        disk.flipBit(path, at, 0);
+      }
+    }
     damaged.index().caches().blocks().clear();
 
     assertThatThrownBy(() -> damaged.reader().state("s-0"))
