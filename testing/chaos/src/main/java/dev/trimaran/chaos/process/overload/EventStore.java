@@ -34,7 +34,7 @@ final class EventStore implements Store {
   private static final int GROUPS = 40;
   private static final int BACKLOG_EVENTS = 200;
 
-  /** Each type takes room in the index. This many leave a little for the bursts to fill. */
+  /** Enough types to nearly fill the buffers of the table and the index. */
   private static final int FILLED_TYPES = 10_000;
 
   /** Events stay on the disk, so large events are replaced by empty ones after this much. */

@@ -11,6 +11,9 @@ final class Tally {
   private static final int MAX_KINDS = 200;
   private static final int MAX_KIND_LENGTH = 160;
 
+  /** In KurrentDB's protocol, only this prefix distinguishes overload from an unreachable node. */
+  private static final String BUSY = "Server Is Too Busy";
+
   private final Map<String, Long> errors = new TreeMap<>();
   private long replies;
   private long rejections;
@@ -33,8 +36,10 @@ final class Tally {
   }
 
   static boolean isRejection(Throwable error) {
+    Status status = Status.fromThrowable(error);
     return error instanceof LimitException
-        || Status.fromThrowable(error).getCode() == Status.Code.RESOURCE_EXHAUSTED;
+        || status.getCode() == Status.Code.RESOURCE_EXHAUSTED
+        || String.valueOf(status.getDescription()).startsWith(BUSY);
   }
 
   synchronized boolean hasReplies() {
