@@ -14,6 +14,7 @@ import dev.trimaran.events.core.model.StreamState;
 import dev.trimaran.events.core.stream.RowKeys;
 import dev.trimaran.events.core.stream.StreamRow;
 import dev.trimaran.events.core.table.Rows;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -30,7 +31,10 @@ public final class LoadedCommand {
   private final EventCommand command;
   private final Map<String, StreamRow> streams = new HashMap<>(4);
 
-  /** For each item of the condition, the position of a matching event, if there was one. */
+  /**
+   * For each item of the condition, the position of a matching event, if there was one. The first
+   * item with a match decides, so the array ends with that item.
+   */
   private long[] matches = {};
 
   private long maxRows;
@@ -57,6 +61,10 @@ public final class LoadedCommand {
             items.get(i).isEmpty()
                 ? TaggedEvents.NONE
                 : new TaggedEvents<>(keys, rows).match(items.get(i), append.condition().after());
+        if (loaded.matches[i] != TaggedEvents.NONE) {
+          loaded.matches = Arrays.copyOf(loaded.matches, i + 1);
+          break;
+        }
       }
     }
     return loaded;

@@ -256,7 +256,8 @@ public final class TableMemory {
             + (peer.report.limitBytes >> 10)
             + " KiB";
     return peer.report.isLegacy
-        ? "the event store rejects new streams, event types, tags and encryption keys, because release 0.6.0 keeps them in memory, and "
+        ? "the event store rejects new streams, event types, tags and encryption keys, because"
+            + " release 0.6.0 keeps them in memory, and "
             + limit
             + "; upgrade that member, or remove it"
         : "the event store rejects new encryption keys, because "

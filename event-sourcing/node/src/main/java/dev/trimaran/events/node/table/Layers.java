@@ -29,10 +29,15 @@ record Layers(ChangedRows changed, List<ChangedRows> frozen, List<RunFile> runs)
       List<? extends Rows<X>> layers, @Nullable Row newest, RowKey key, Direction direction)
       throws X {
     Row nearest = newest;
-    for (int i = 0; i < layers.size() && (nearest == null || !nearest.key().equals(key)); i++) {
+    for (int i = 0; i < layers.size() && !isFinal(nearest, key, direction); i++) {
       nearest = Rows.nearer(nearest, layers.get(i).seek(key, direction), direction);
     }
     return nearest;
+  }
+
+  /** The rows of a name are added in ascending order, so an older layer has no higher number. */
+  private static boolean isFinal(@Nullable Row found, RowKey key, Direction direction) {
+    return found != null && (direction == Direction.BACKWARDS || found.key().equals(key));
   }
 
   long heapBytes() {
