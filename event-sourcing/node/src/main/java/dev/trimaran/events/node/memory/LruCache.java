@@ -1,19 +1,38 @@
 package dev.trimaran.events.node.memory;
 
-import java.util.LinkedHashMap;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cache that evicts the least recently used values beyond its share. This class is thread-safe.
+ * A cache that evicts values that were not used recently, by the second-chance algorithm. This
+ * class is thread-safe. A hit takes no lock, so the thread that applies commands does not queue
+ * behind the virtual threads of readers.
  */
 public final class LruCache<K, V> implements AutoCloseable {
 
   /** The map's entry, a small key, and the object headers of a value. */
   private static final int ENTRY_BYTES = 176;
 
-  private record Sized<V>(V value, long bytes) {}
+  private static final class Sized<V> {
+    final V value;
+    final long bytes;
+    volatile boolean isUsed;
 
-  private final LinkedHashMap<K, Sized<V>> values = new LinkedHashMap<>(16, 0.75f, true);
+    Sized(V value, long bytes) {
+      this.value = value;
+      this.bytes = bytes;
+    }
+  }
+
+  private final Map<K, Sized<V>> values = new ConcurrentHashMap<>();
+
+  /** The keys of {@link #values}, starting with the next candidate for eviction. */
+  private final Deque<K> order = new ArrayDeque<>();
+
   private final CacheShare share;
   private long bytes;
 
@@ -21,9 +40,15 @@ public final class LruCache<K, V> implements AutoCloseable {
     this.share = share;
   }
 
-  public synchronized @Nullable V get(K key) {
+  public @Nullable V get(K key) {
     Sized<V> found = values.get(key);
-    return found == null ? null : found.value;
+    if (found == null) {
+      return null;
+    }
+    if (!found.isUsed) {
+      found.isUsed = true;
+    }
+    return found.value;
   }
 
   /**
@@ -33,24 +58,41 @@ public final class LruCache<K, V> implements AutoCloseable {
    */
   public synchronized void put(K key, V value, long contentBytes) {
     long size = ENTRY_BYTES + contentBytes;
-    if (size <= share.limitBytes()) {
+    long limit = share.limitBytes();
+    if (size <= limit) {
+      evictBeyond(limit - size);
       Sized<V> previous = values.put(key, new Sized<>(value, size));
+      if (previous == null) {
+        order.add(key);
+      }
       bytes += size - (previous == null ? 0 : previous.bytes);
-      trim();
+      share.publish(bytes);
     }
   }
 
   /** Evicts what exceeds the current share. */
   public synchronized void trim() {
-    long limit = share.limitBytes();
-    while (bytes > limit) {
-      bytes -= values.pollFirstEntry().getValue().bytes;
-    }
+    evictBeyond(share.limitBytes());
     share.publish(bytes);
+  }
+
+  private void evictBeyond(long limit) {
+    for (int chances = order.size(); bytes > limit; chances--) {
+      K key = order.remove();
+      Sized<V> oldest = Objects.requireNonNull(values.get(key));
+      if (oldest.isUsed && chances > 0) {
+        oldest.isUsed = false;
+        order.add(key);
+      } else {
+        values.remove(key);
+        bytes -= oldest.bytes;
+      }
+    }
   }
 
   public synchronized void clear() {
     values.clear();
+    order.clear();
     bytes = 0;
     share.publish(0);
   }
