@@ -26,7 +26,6 @@ import io.grpc.StatusRuntimeException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -169,14 +168,7 @@ public final class EventDataBook implements RecipeBook {
         AppendEventsRequest.newBuilder()
             .addWrites(write("data-names").addEvents(event()))
             .setCondition(AppendCondition.newBuilder().setNone(query));
-    // A full node has memory for about 45 of these appends at a time, so the others may be
-    // rejected.
-    var result =
-        Await.that("the node accepts the append")
-            .ignoreExceptionsMatching(
-                e -> Status.fromThrowable(e).getCode() == Status.Code.UNAVAILABLE)
-            .until(() -> log().appendEvents(append.build()), Objects::nonNull);
-    assertThat(result.hasConditionFailed()).isTrue();
+    assertThat(log().appendEvents(append.build()).hasConditionFailed()).isTrue();
   }
 
   private void appendNames(int events, int tags, int length) {
