@@ -17,7 +17,7 @@ public interface Rows<X extends Exception> {
    */
   @Nullable Row seek(RowKey key, Direction direction) throws X;
 
-  /** Of two results of {@link #seek}, returns the nearer row. The newer row wins a tie. */
+  /** Returns the nearer of two results of {@link #seek}. The newer row wins a tie. */
   static @Nullable Row nearer(@Nullable Row newer, @Nullable Row older, Direction direction) {
     if (newer == null || older == null) {
       return newer == null ? older : newer;

@@ -5,7 +5,7 @@ import dev.trimaran.events.node.table.TableContext;
 import java.util.function.Supplier;
 
 /**
- * What a node's state machine and its replays share.
+ * The dependencies that a node's state machine and its replays share.
  *
  * @param emptyState creates an empty state. The state must use the same key for hashing names every
  *     time the node starts on the same directory

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * What all tables of a node share.
+ * The dependencies that all tables of a node share.
  *
  * @param bufferBytes the memory of the changed rows at which they are flushed
  * @param onFailure called if writing a file fails, in which case the node must stop
