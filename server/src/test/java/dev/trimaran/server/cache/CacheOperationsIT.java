@@ -128,8 +128,10 @@ class CacheOperationsIT {
       int leaving = info(1, "ring", "ring_keys_held") > 0 ? 1 : 2;
       long before = resyncBytes();
       ring("REMOVE", "n" + leaving);
-      cluster.await("data is moving", () -> resyncBytes() > before + 500_000);
-      assertThat(info(3, "ring", "ring_vnodes_moving")).isPositive();
+      // The other nodes may send their first batches before n3 has applied the new plan.
+      cluster.await(
+          "data is moving",
+          () -> resyncBytes() > before + 500_000 && info(3, "ring", "ring_vnodes_moving") > 0);
       load.whileDeleting(client::flushAll);
       awaitSettled();
       ring("ADD", "n" + leaving);
