@@ -103,6 +103,7 @@ public final class EventServer implements AutoCloseable {
   /** Whether readiness waits for {@link Vault#isVerified}. */
   private final boolean mayHaveKeys;
 
+  private final CatchUp catchUp;
   private final Map<String, Supplier<String>> checks;
   private final EventProbes probes;
   private final MemberDiscovery members;
@@ -144,7 +145,9 @@ public final class EventServer implements AutoCloseable {
         vault == null
             ? null
             : new DecryptingReader(node.reader(), node.links(), node.queries(), vault);
-    this.mayHaveKeys = mayHaveKeys(host.members().list());
+    this.mayHaveKeys = mayHaveData(host, Vault.GROUP);
+    this.catchUp =
+        new CatchUp(node.raft(), host.world().clock(), mayHaveData(host, HostedGroups.EVENTS));
     this.checks = withOwnChecks(checks, host.members());
     this.probes = new EventProbes(node, NodeChecks.of(host, this.checks).values());
     this.members =
@@ -242,10 +245,11 @@ public final class EventServer implements AutoCloseable {
     }
   }
 
-  /** The first node that gets a master key has no quorum for the keys, but must become ready. */
-  private static boolean mayHaveKeys(MemberList list) {
+  /** The first node that runs a new Raft group has no quorum for it, but must become ready. */
+  private static boolean mayHaveData(RaftHost host, long group) {
+    MemberList list = host.members().list();
     return list.voters().size() == 1
-        || list.group(Vault.GROUP).filter(MemberList.Group::established).isPresent();
+        || list.group(group).filter(MemberList.Group::established).isPresent();
   }
 
   private boolean awaitsKeyCheck() {
@@ -255,7 +259,7 @@ public final class EventServer implements AutoCloseable {
   private Map<String, Supplier<String>> withOwnChecks(
       Map<String, Supplier<String>> others, Membership membership) {
     Map<String, Supplier<String>> all = new LinkedHashMap<>(others);
-    all.put("event_table", node::problem);
+    all.put("events", () -> node.problem().isEmpty() ? catchUp.problem() : node.problem());
     if (vault != null) {
       all.put(
           "master_key", () -> awaitsKeyCheck() ? "the master key has not been checked yet" : "");
@@ -436,16 +440,15 @@ public final class EventServer implements AutoCloseable {
    * committed entries.
    */
   public CompletableFuture<Void> ready() {
-    return node.raft()
-        .readIndex()
-        .<CompletableFuture<Void>>handle((result, failure) ->
-            (failure == null && !awaitsKeyCheck()) || node.raft().stopped().isDone()
+    return catchUp
+        .attempt()
+        .thenCompose(isCurrent ->
+            (isCurrent && !awaitsKeyCheck()) || node.raft().stopped().isDone()
                 ? CompletableFuture.completedFuture(null)
                 : CompletableFuture.runAsync(
                         () -> {},
                         CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS))
-                    .thenCompose(unused -> ready()))
-        .thenCompose(next -> next);
+                    .thenCompose(unused -> ready()));
   }
 
   /**
