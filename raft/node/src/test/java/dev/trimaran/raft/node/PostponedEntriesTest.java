@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -22,6 +23,7 @@ class PostponedEntriesTest {
     final List<Integer> applied = new ArrayList<>();
     boolean isOpen = true;
     Runnable retry = () -> {};
+    Runnable onApply = () -> {};
     long prepared;
 
     @Override
@@ -36,6 +38,7 @@ class PostponedEntriesTest {
     public Result apply(long index, long term, byte[] command) {
       assertThat(index).isLessThanOrEqualTo(prepared);
       applied.add((int) command[0]);
+      onApply.run();
       return () -> command;
     }
 
@@ -55,16 +58,42 @@ class PostponedEntriesTest {
     }
   }
 
-  @ParameterizedTest(name = "{0} nodes")
-  @ValueSource(ints = {1, 3})
-  void postponedEntriesDelayReadsButNoHeartbeatAndKeepTheirOrder(int nodes) throws IOException {
-    var simulation = new Simulation(1);
+  private final Simulation simulation = new Simulation(1);
+
+  private RaftCluster<Gated> start(int nodes) throws IOException {
     List<NodeId> ids = LongStream.rangeClosed(1, nodes).mapToObj(NodeId::new).toList();
     var cluster =
         new RaftCluster<>(
             RaftNodeConfig.of(ids.getFirst(), 7, Set.copyOf(ids)), simulation::world, Gated::new);
     cluster.startAll();
     simulation.run(Duration.ofSeconds(10));
+    return cluster;
+  }
+
+  @Test
+  void aStopDoesNotWaitForABacklog() throws IOException {
+    RaftCluster<Gated> cluster = start(1);
+    NodeId leader = cluster.leader().orElseThrow();
+    RaftNode node = cluster.node(leader);
+    Gated machine = cluster.machine(leader);
+    machine.isOpen = false;
+    for (byte command = 0; command < 100; command++) {
+      node.propose(new byte[] {command});
+    }
+    simulation.run(Duration.ofSeconds(1));
+
+    machine.onApply = () -> node.fail(new IOException("the disk has failed"));
+    machine.isOpen = true;
+    machine.retry.run();
+    simulation.run(Duration.ofSeconds(1));
+    assertThat(node.stopped()).isCompletedExceptionally();
+    assertThat(machine.applied).hasSizeBetween(1, 50);
+  }
+
+  @ParameterizedTest(name = "{0} nodes")
+  @ValueSource(ints = {1, 3})
+  void postponedEntriesDelayReadsButNoHeartbeatAndKeepTheirOrder(int nodes) throws IOException {
+    RaftCluster<Gated> cluster = start(nodes);
     NodeId leader = cluster.leader().orElseThrow();
     RaftNode node = cluster.node(leader);
     Gated machine = cluster.machine(leader);

@@ -304,27 +304,27 @@ public final class Applier implements Poller {
   }
 
   private void applyPostponed() {
-    while (!postponed.isEmpty()) {
+    if (!postponed.isEmpty()) {
       List<Entry> rest = applyPrepared(postponed.remove());
       if (!rest.isEmpty()) {
         postponed.addFirst(rest);
-        return;
       }
     }
   }
 
-  /** Applies entries until the state machine postpones some, and returns those entries. */
+  /**
+   * Applies at most one batch, and returns the remaining entries. Further batches need further
+   * polls, so that reads, snapshots and a stop do not wait for a long backlog.
+   */
   private List<Entry> applyPrepared(List<Entry> entries) {
-    List<Entry> rest = entries;
-    while (!rest.isEmpty()) {
-      int count = machine.prepare(rest, wake);
-      if (count == 0) {
-        break;
+    int count = machine.prepare(entries, wake);
+    if (count > 0) {
+      applyBatch(entries.subList(0, count));
+      if (count < entries.size() || !postponed.isEmpty()) {
+        inbox.wake();
       }
-      applyBatch(rest.subList(0, count));
-      rest = rest.subList(count, rest.size());
     }
-    return rest;
+    return entries.subList(count, entries.size());
   }
 
   private void applyBatch(List<Entry> entries) {
