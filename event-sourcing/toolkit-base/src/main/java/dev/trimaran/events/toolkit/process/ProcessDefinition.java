@@ -153,7 +153,8 @@ public final class ProcessDefinition<S, E> {
   /**
    * Registers upcasters, which convert stored commands and {@linkplain Action.Remember facts} to
    * their current version. Configure them with the same {@link JsonEvents} methods that are used
-   * for events.
+   * for events, including {@code stillWriting}, and {@code named} for two records with the same
+   * simple name.
    */
   public ProcessDefinition<S, E> since(UnaryOperator<JsonEvents> changes) {
     var copy = new ProcessDefinition<>(this);
@@ -233,6 +234,11 @@ public final class ProcessDefinition<S, E> {
     return name;
   }
 
+  /** Returns how many processes a started worker runs at once. */
+  public int concurrency() {
+    return concurrency;
+  }
+
   // ---- for the worker
 
   Decider<Input<E>, S, Action> decider() {
@@ -241,10 +247,6 @@ public final class ProcessDefinition<S, E> {
 
   Duration lease() {
     return lease;
-  }
-
-  int concurrency() {
-    return concurrency;
   }
 
   Duration callTimeout() {
@@ -294,7 +296,9 @@ public final class ProcessDefinition<S, E> {
   JsonEvents json() {
     List<Class<?>> classes = new ArrayList<>(deciders.keySet());
     classes.addAll(facts);
-    return typeChanges.apply(JsonEvents.of(classes.toArray(Class<?>[]::new)));
+    JsonEvents json = typeChanges.apply(JsonEvents.of(classes.toArray(Class<?>[]::new)));
+    var unused = json.conversions(); // Throws if two classes have the same type name.
+    return json;
   }
 
   boolean declaresSubject(Object value) {

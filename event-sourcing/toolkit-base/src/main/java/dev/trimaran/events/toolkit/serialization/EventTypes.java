@@ -18,6 +18,12 @@ final class EventTypes {
   private final Set<Class<?>> exact = new HashSet<>();
 
   /**
+   * Describes two classes with the same type name, or is null. Only a lookup reports this, because
+   * the application may still give one of them another name.
+   */
+  private @Nullable String duplicate;
+
+  /**
    * Creates the mapping for the given classes. A sealed interface stands for all records that
    * implement it.
    */
@@ -43,9 +49,12 @@ final class EventTypes {
   private void add(String name, Class<?> event) {
     Class<?> other = classes.putIfAbsent(name, event);
     if (other != null && !other.equals(event)) {
-      throw new SerializationException(
-          "%s and %s would both be events of type %s: give one of them another name"
-              .formatted(other.getName(), event.getName(), name));
+      duplicate =
+          """
+          %s and %s would both be events of type %s: give one of them another name with \
+          JsonEvents.named. For a process, call that method inside ProcessDefinition.since\
+          """
+              .formatted(other.getName(), event.getName(), name);
     }
     names.put(event, name);
     if (ExactTypes.areExact(event)) {
@@ -77,13 +86,26 @@ final class EventTypes {
     return concreteClasses;
   }
 
+  /** Throws if two classes have the same type name. */
+  void requireUniqueNames() {
+    if (duplicate != null) {
+      throw new SerializationException(duplicate);
+    }
+  }
+
   /** Returns the class for a type name, or null if the name is unknown. */
   @Nullable Class<?> classOf(String type) {
+    requireUniqueNames();
     return classes.get(type);
   }
 
   /** Returns the type name of a class. */
   String nameOf(Class<?> event) {
+    requireUniqueNames();
+    return registeredName(event);
+  }
+
+  private String registeredName(Class<?> event) {
     String name = names.get(event);
     if (name == null) {
       throw new SerializationException(
@@ -97,5 +119,14 @@ final class EventTypes {
   /** Returns the type names of a record, or of all records of a sealed interface. */
   List<String> namesOf(Class<?> eventClass) {
     return concreteClasses(eventClass).stream().map(this::nameOf).toList();
+  }
+
+  /**
+   * Returns a registered record, or all records of a sealed interface, whatever their names are.
+   */
+  List<Class<?>> classesOf(Class<?> eventClass) {
+    List<Class<?>> all = concreteClasses(eventClass);
+    all.forEach(this::registeredName);
+    return all;
   }
 }

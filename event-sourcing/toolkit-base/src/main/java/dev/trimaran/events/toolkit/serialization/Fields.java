@@ -94,16 +94,18 @@ record Fields(Set<String> all, Set<String> primitives, Set<String> requiredRefer
     if (all.isEmpty()) {
       return null; // the class has a custom serializer
     }
+    if (all.containsAll(present)) {
+      return null; // the record has only gained components, wherever its class has moved
+    }
     boolean unrelated = without(present, all).equals(present);
     if (!fromOtherClass && !unrelated) {
       return null; // the record may have lost one component and gained another
     }
-    boolean others = !all.containsAll(present);
     Set<String> missing = without(primitives, present);
-    if (missing.isEmpty() && others) {
+    if (missing.isEmpty()) {
       missing = without(requiredReferences, present);
     }
-    return missing.isEmpty() || !(others || fromOtherClass) ? null : String.join(", ", missing);
+    return missing.isEmpty() ? null : String.join(", ", missing);
   }
 
   private static Set<String> without(Set<String> names, Set<String> others) {

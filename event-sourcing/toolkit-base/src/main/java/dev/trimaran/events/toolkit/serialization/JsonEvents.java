@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -79,9 +78,9 @@ public final class JsonEvents implements EventSerializer {
 
   /**
    * Creates a serializer for the given records, or for all records of the given sealed interfaces.
+   * If two records have the same simple name, call {@link #named} for one of them.
    *
-   * @throws SerializationException if two events would have the same type name, or an interface is
-   *     not sealed
+   * @throws SerializationException if an interface is not sealed
    */
   public static JsonEvents of(Class<?>... events) {
     return new JsonEvents(
@@ -103,8 +102,8 @@ public final class JsonEvents implements EventSerializer {
    */
   public <E> JsonEvents tagged(Class<E> event, Function<E, List<String>> tagger) {
     var updatedTags = new HashMap<>(tags.functions);
-    for (String name : types.namesOf(event)) {
-      updatedTags.put(types.classOf(name), value -> tagger.apply(event.cast(value)));
+    for (Class<?> each : types.classesOf(event)) {
+      updatedTags.put(each, value -> tagger.apply(event.cast(value)));
     }
     return new JsonEvents(
         mapper, types, new Tags(updatedTags, tags.version), subjects, upcasters, strict);
@@ -148,8 +147,8 @@ public final class JsonEvents implements EventSerializer {
    */
   public <E> JsonEvents subject(Class<E> event, Function<E, @Nullable String> subject) {
     Map<Class<?>, Function<Object, @Nullable String>> updated = new HashMap<>(subjects);
-    for (String name : types.namesOf(event)) {
-      updated.put(types.classOf(name), value -> subject.apply(event.cast(value)));
+    for (Class<?> each : types.classesOf(event)) {
+      updated.put(each, value -> subject.apply(event.cast(value)));
     }
     return new JsonEvents(mapper, types, tags, updated, upcasters, strict);
   }
@@ -188,7 +187,8 @@ public final class JsonEvents implements EventSerializer {
   /**
    * Declares a new version of an event type by adding an upcaster, which is a function that
    * converts an old event to the next version. Events of version {@code from} or older are upcast
-   * when they are read. New events are written with version {@code from + 1}.
+   * when they are read. New events are written with version {@code from + 1}, which earlier
+   * releases of the application cannot read; see {@link #stillWriting(String, int, Consumer)}.
    *
    * @param from the last version with the old structure; versions start at 1 and must be declared
    *     in order
@@ -230,6 +230,28 @@ public final class JsonEvents implements EventSerializer {
     return since(upcasters.renamed(previous, current));
   }
 
+  /**
+   * Keeps writing a {@linkplain #changed changed} event in an old version, so that the
+   * application's previous release can read it during a rolling deployment and after a rollback.
+   * Remove this call in the next release. A value that would not be read back equal is rejected
+   * with a {@link SerializationException}.
+   *
+   * @param type the name to write; if the type was also {@linkplain #renamed renamed}, its old name
+   * @param version the version to write
+   * @param downcaster a function that converts the current JSON to that version, in place
+   */
+  public JsonEvents stillWriting(String type, int version, Consumer<ObjectNode> downcaster) {
+    return since(upcasters.writing(new OldForm(type, version, downcaster)));
+  }
+
+  /**
+   * Like {@link #stillWriting(String, int, Consumer)}, for an event that was only {@linkplain
+   * #renamed renamed}.
+   */
+  public JsonEvents stillWriting(String previousName) {
+    return stillWriting(previousName, version(previousName), data -> {});
+  }
+
   /** Declares that event types were removed. Events of these types are skipped when reading. */
   public JsonEvents removed(String... previous) {
     Upcasters since = upcasters;
@@ -250,8 +272,8 @@ public final class JsonEvents implements EventSerializer {
   public <E> JsonEvents forgotten(
       Class<E> event, Function<RecordedEvent, ? extends E> replacement) {
     Upcasters since = upcasters;
-    for (String name : types.namesOf(event)) {
-      since = since.erasedReplacements(Objects.requireNonNull(types.classOf(name)), replacement);
+    for (Class<?> each : types.classesOf(event)) {
+      since = since.erasedReplacements(each, replacement);
     }
     return since(since);
   }
@@ -286,24 +308,35 @@ public final class JsonEvents implements EventSerializer {
 
   // ---- writing and reading
 
+  /** A value's JSON, with the name and version under which it is stored. */
+  private record Encoded(String type, int version, byte[] data) {}
+
+  private Encoded encode(Object value) {
+    String type = types.nameOf(value.getClass());
+    byte[] data = mapper.writeValueAsBytes(value);
+    if (!types.isExact(value.getClass())) {
+      checkRoundTrip(value, data);
+    }
+    OldForm old = upcasters.oldForm(type);
+    return old == null
+        ? new Encoded(type, upcasters.version(type), data)
+        : new Encoded(old.type(), old.version(), old.write(this, value, data));
+  }
+
   @Override
   public ProposedEvent write(UUID id, Object event, EventContext context) {
-    String type = types.nameOf(event.getClass());
     try {
-      byte[] data = mapper.writeValueAsBytes(event);
-      if (!types.isExact(event.getClass())) {
-        checkRoundTrip(event, data);
-      }
+      Encoded encoded = encode(event);
       return new ProposedEvent(
           id,
-          type,
+          encoded.type(),
           ContentType.JSON,
-          data,
+          encoded.data(),
           EventMetadata.write(
               mapper,
               id,
               context,
-              upcasters.version(type),
+              encoded.version(),
               event.getClass(),
               subjects.getOrDefault(event.getClass(), unused -> null).apply(event)),
           tags.functions.getOrDefault(event.getClass(), unused -> List.of()).apply(event));
@@ -399,15 +432,16 @@ public final class JsonEvents implements EventSerializer {
   /**
    * Rejects an event that appears to belong to another application. Two applications that share a
    * store can have different records with the same simple name, and therefore the same type name.
-   * This application's own events are accepted even if the record has gained components since they
-   * were written.
+   * An event is accepted if the record has all its fields, or if a rename declares it to be this
+   * application's own.
    *
    * @param present the event's fields after upcasting, or null to use the fields of the stored data
    */
   private void checkOwnEvent(
       RecordedEvent event, Class<?> eventClass, @Nullable Set<String> present) {
     byte[] metadata = event.event().metadata();
-    if (EventMetadata.hasClass(metadata, eventClass)) {
+    if (EventMetadata.hasClass(metadata, eventClass)
+        || !upcasters.currentName(event.type()).equals(event.type())) {
       return;
     }
     String writer = EventMetadata.classOf(mapper, metadata);
@@ -457,13 +491,9 @@ older version of your event, supply the missing fields with JsonEvents.changed\
 
   /** Converts a value of a registered class to versioned JSON, for storing it outside an event. */
   public VersionedEvent toJson(Object value) {
-    String type = types.nameOf(value.getClass());
-    byte[] json = mapper.writeValueAsBytes(value);
-    if (!types.isExact(value.getClass())) {
-      checkRoundTrip(value, json);
-    }
-    if (ExactTree.parse(mapper, json) instanceof ObjectNode data) {
-      return new VersionedEvent(type, upcasters.version(type), data);
+    Encoded encoded = encode(value);
+    if (ExactTree.parse(mapper, encoded.data()) instanceof ObjectNode data) {
+      return new VersionedEvent(encoded.type(), encoded.version(), data);
     }
     throw new SerializationException(
         "%s is not written as a JSON object, so a process cannot store it: make it a record"

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class Upcasters {
 
   /** The empty set of upcasters. */
-  static final Upcasters NONE = new Upcasters(Map.of(), Map.of(), Set.of(), Map.of());
+  static final Upcasters NONE = new Upcasters(Map.of(), Map.of(), Set.of(), Map.of(), List.of());
 
   /**
    * Converts events of one version.
@@ -36,16 +36,19 @@ final class Upcasters {
   private final Map<String, String> renamed;
   private final Set<String> removed;
   private final Map<Class<?>, Function<RecordedEvent, ?>> erasedReplacements;
+  private final List<OldForm> oldForms;
 
   private Upcasters(
       Map<String, List<Step>> steps,
       Map<String, String> renamed,
       Set<String> removed,
-      Map<Class<?>, Function<RecordedEvent, ?>> erasedReplacements) {
+      Map<Class<?>, Function<RecordedEvent, ?>> erasedReplacements,
+      List<OldForm> oldForms) {
     this.steps = steps;
     this.renamed = renamed;
     this.removed = removed;
     this.erasedReplacements = erasedReplacements;
+    this.oldForms = oldForms;
   }
 
   /** Returns a copy with an additional step that converts version {@code from} of a type. */
@@ -69,7 +72,7 @@ final class Upcasters {
     var chain = new ArrayList<>(steps.getOrDefault(name, List.of()));
     chain.add(new Step(into, transform));
     updated.put(name, chain);
-    return new Upcasters(updated, renamed, removed, erasedReplacements);
+    return new Upcasters(updated, renamed, removed, erasedReplacements, oldForms);
   }
 
   /** Returns a copy in which a type is renamed. */
@@ -87,14 +90,14 @@ final class Upcasters {
     if (chain != null) {
       chains.put(current, chain);
     }
-    return new Upcasters(chains, names, removed, erasedReplacements);
+    return new Upcasters(chains, names, removed, erasedReplacements, oldForms);
   }
 
   /** Returns a copy in which a type is marked as removed. */
   Upcasters removed(String type) {
     var updated = new LinkedHashSet<>(removed);
     updated.add(type);
-    return new Upcasters(steps, renamed, updated, erasedReplacements);
+    return new Upcasters(steps, renamed, updated, erasedReplacements, oldForms);
   }
 
   /**
@@ -104,7 +107,35 @@ final class Upcasters {
   Upcasters erasedReplacements(Class<?> event, Function<RecordedEvent, ?> factory) {
     var updated = new HashMap<>(erasedReplacements);
     updated.put(event, factory);
-    return new Upcasters(steps, renamed, removed, updated);
+    return new Upcasters(steps, renamed, removed, updated, oldForms);
+  }
+
+  /** Returns a copy in which new events of a type are written in an old form. */
+  Upcasters writing(OldForm form) {
+    String name = currentName(form.type());
+    boolean isOld = form.version() < version(name) || !name.equals(form.type());
+    if (!isOld || form.version() < 1 || form.version() > version(name) || isRemoved(name)) {
+      throw new SerializationException(
+          "%s version %s is not an old form of an event: call stillWriting after changed or renamed"
+              .formatted(form.type(), form.version()));
+    }
+    if (oldForm(name) != null) {
+      throw new SerializationException(
+          name + " is already written in an old form: give its old name and version in one call");
+    }
+    var updated = new ArrayList<>(oldForms);
+    updated.add(form);
+    return new Upcasters(steps, renamed, removed, erasedReplacements, updated);
+  }
+
+  /** Returns the form in which new events of a type are written, or null for its current form. */
+  @Nullable OldForm oldForm(String type) {
+    for (OldForm form : oldForms) {
+      if (currentName(form.type()).equals(type)) {
+        return form;
+      }
+    }
+    return null;
   }
 
   /**
@@ -187,6 +218,7 @@ final class Upcasters {
 
   /** Implements {@link EventSerializer#conversions}. The texts are a stored format. */
   Map<String, String> describe(EventTypes types) {
+    types.requireUniqueNames();
     Set<String> declared = new HashSet<>(steps.keySet());
     declared.addAll(renamed.keySet());
     declared.addAll(removed);

@@ -3,10 +3,17 @@ package dev.trimaran.events.toolkit.serialization;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.events.toolkit.EventStore;
 import dev.trimaran.events.toolkit.context.EventContext;
+import dev.trimaran.events.toolkit.decider.Decider;
 import dev.trimaran.events.toolkit.log.ContentType;
+import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
+import dev.trimaran.events.toolkit.memory.MemoryEventLog;
+import dev.trimaran.events.toolkit.process.Action;
+import dev.trimaran.events.toolkit.process.Input;
+import dev.trimaran.events.toolkit.process.ProcessDefinition;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -61,7 +68,6 @@ class OtherApplicationsTest {
     for (ProposedEvent other :
         List.of(
             written(new Theatre.Placed("chair", "left")),
-            written(new Museum.Placed("vase")),
             plain("{\"thing\":\"chair\",\"side\":\"left\"}"))) {
       assertThatThrownBy(() -> read(SHOP, other))
           .isInstanceOf(SerializationException.class)
@@ -103,5 +109,51 @@ class OtherApplicationsTest {
             full.metadata(),
             List.of());
     assertThat(read(SHOP, older).getFirst()).hasToString(BARE);
+  }
+
+  @Test
+  void readsAnEventWhoseClassHasMovedAndGainedComponents() {
+    assertThat(read(SHOP, written(new Museum.Placed("1"))).getFirst()).hasToString(BARE);
+  }
+
+  @Test
+  void readsAnEventWithADeclaredRenameWhateverItsFieldsAre() {
+    record Put(String id, String shelf) {}
+    assertThat(read(SHOP.renamed("Put", "Placed"), written(new Put("1", "top"))).getFirst())
+        .hasToString(BARE);
+  }
+
+  @Test
+  void twoEventsWithOneSimpleNameNeedANameBeforeTheirFirstUse() {
+    JsonEvents both =
+        JsonEvents.of(Theatre.Placed.class, Museum.Placed.class)
+            .tagged(Museum.Placed.class, placed -> List.of("exhibit:" + placed.id()));
+    assertThatThrownBy(() -> EventStore.over(new MemoryEventLog(), both))
+        .hasMessageContainingAll("would both be events of type Placed", "JsonEvents.named");
+    assertThatThrownBy(() -> both.toJson(new Museum.Placed("vase"))).hasMessageContaining("both");
+
+    JsonEvents named = both.named(Museum.Placed.class, "Exhibited");
+    var store = EventStore.over(new MemoryEventLog(), named);
+    List<Object> events = List.of(new Theatre.Placed("chair", "left"), new Museum.Placed("vase"));
+    store.append("things", ExpectedRevision.ANY, events);
+    assertThat(store.read("things")).isEqualTo(events);
+    assertThat(named.taggedTypes()).containsExactly("Exhibited");
+  }
+
+  @Test
+  void twoValuesOfAProcessWithOneSimpleNameNeedAName() {
+    var store = EventStore.over(new MemoryEventLog(), SHOP);
+    ProcessDefinition<Integer, Placed> both =
+        ProcessDefinition.of(
+                "moves",
+                Decider.<Input<Placed>, Integer, Action>of(
+                    0, (input, state) -> List.of(), (state, action) -> state))
+            .follows(Placed.class, Placed::id)
+            .remembers(Theatre.Placed.class, Museum.Placed.class);
+    assertThatThrownBy(() -> store.worker(both)).hasMessageContaining("ProcessDefinition.since");
+    try (var worker =
+        store.worker(both.since(json -> json.named(Museum.Placed.class, "Exhibited")))) {
+      assertThat(worker.failure()).isEmpty();
+    }
   }
 }
