@@ -9,6 +9,9 @@ import dev.trimaran.events.toolkit.decider.Decider;
 import dev.trimaran.events.toolkit.decider.Decision;
 import dev.trimaran.events.toolkit.decider.Query;
 import dev.trimaran.events.toolkit.decider.RetryPolicy;
+import dev.trimaran.events.toolkit.decider.StreamDecision;
+import dev.trimaran.events.toolkit.decider.StreamState;
+import dev.trimaran.events.toolkit.decider.WrongExpectedRevisionException;
 import dev.trimaran.events.toolkit.limits.Reads;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.AppendResult;
@@ -86,6 +89,7 @@ public final class EventStore implements AutoCloseable {
    * then the log.
    */
   public static EventStore over(EventLog log, EventSerializer events) {
+    var unused = events.conversions(); // Throws if two classes have the same type name.
     return new EventStore(
         log,
         events,
@@ -197,11 +201,35 @@ public final class EventStore implements AutoCloseable {
 
   /**
    * Handles a command like {@link #handle(String, Decider, Object)}, but idempotently. If a command
-   * with the same id has already written events, the decider is not called again.
+   * with the same ID has already written events, the decider is not called again, and the result
+   * has the current state and no events.
    */
   public <C, S, E> Decision<S, E> handle(
       String stream, Decider<C, S, E> decider, C command, UUID id) {
     return handler.handle(stream, decider, command, id);
+  }
+
+  /**
+   * Handles a command with optimistic locking: the stream must still be at the revision that the
+   * command's sender has seen. {@link #load} returns that revision, and so does this method. To get
+   * the new revision without a check, pass {@link ExpectedRevision#ANY}.
+   *
+   * @throws WrongExpectedRevisionException if the stream is at another revision. The decider is not
+   *     called for such a state, and the command is not retried
+   */
+  public <C, S, E> StreamDecision<S, E> handle(
+      String stream, ExpectedRevision expected, Decider<C, S, E> decider, C command) {
+    return handler.handle(stream, expected, decider, command, null);
+  }
+
+  /**
+   * Like {@link #handle(String, ExpectedRevision, Decider, Object)}, but idempotently. If a command
+   * with the same ID has already written events, the call succeeds at any revision, and the result
+   * has the current state and revision, and no events.
+   */
+  public <C, S, E> StreamDecision<S, E> handle(
+      String stream, ExpectedRevision expected, Decider<C, S, E> decider, C command, UUID id) {
+    return handler.handle(stream, expected, decider, command, id);
   }
 
   /**
@@ -366,6 +394,11 @@ public final class EventStore implements AutoCloseable {
    */
   public <S, E> S state(String stream, Decider<?, S, E> decider) {
     return handler.state(stream, decider);
+  }
+
+  /** Returns the current state of a stream together with its revision, for example as an ETag. */
+  public <S, E> StreamState<S> load(String stream, Decider<?, S, E> decider) {
+    return handler.load(stream, decider);
   }
 
   /**

@@ -6,6 +6,8 @@ import dev.trimaran.events.toolkit.limits.EventIds;
 import dev.trimaran.events.toolkit.log.AppendResult;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.EventQuery;
+import dev.trimaran.events.toolkit.log.ExpectedRevision;
+import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
 import dev.trimaran.events.toolkit.snapshot.SnapshotStore;
@@ -79,7 +81,22 @@ public final class CommandHandler {
    */
   public <C, S, E> Decision<S, E> handle(
       String stream, Decider<C, S, E> decider, C command, @Nullable UUID id) {
-    return decide(new Scope.Stream(stream), decider, command, id);
+    return withoutRevision(handle(stream, ExpectedRevision.ANY, decider, command, id));
+  }
+
+  /**
+   * Handles a command on a stream that must be at the expected revision, unless the command has
+   * already written its events.
+   *
+   * @throws WrongExpectedRevisionException if the stream is at another revision
+   */
+  public <C, S, E> StreamDecision<S, E> handle(
+      String stream,
+      ExpectedRevision expected,
+      Decider<C, S, E> decider,
+      C command,
+      @Nullable UUID id) {
+    return decide(new Scope.Stream(stream), expected, decider, command, id);
   }
 
   /**
@@ -90,18 +107,33 @@ public final class CommandHandler {
    */
   public <C, S, E> Decision<S, E> handle(
       EventQuery query, Decider<C, S, E> decider, C command, @Nullable UUID id) {
-    return decide(new Scope.Boundary(query), decider, command, id);
+    return withoutRevision(
+        decide(new Scope.Boundary(query), ExpectedRevision.ANY, decider, command, id));
   }
 
-  private <C, S, E> Decision<S, E> decide(
-      Scope scope, Decider<C, S, E> decider, C command, @Nullable UUID id) {
+  private static <S, E> Decision<S, E> withoutRevision(StreamDecision<S, E> decision) {
+    return new Decision<>(decision.events(), decision.state(), decision.position());
+  }
+
+  /** The result's revision is meaningless if the scope is a query. */
+  private <C, S, E> StreamDecision<S, E> decide(
+      Scope scope,
+      ExpectedRevision expected,
+      Decider<C, S, E> decider,
+      C command,
+      @Nullable UUID id) {
     try (var turn = new CommandTurn(log, scope.read().selection())) {
-      return decide(scope, decider, command, id, turn);
+      return decide(scope, expected, decider, command, id, turn);
     }
   }
 
-  private <C, S, E> Decision<S, E> decide(
-      Scope scope, Decider<C, S, E> decider, C command, @Nullable UUID id, CommandTurn turn) {
+  private <C, S, E> StreamDecision<S, E> decide(
+      Scope scope,
+      ExpectedRevision expected,
+      Decider<C, S, E> decider,
+      C command,
+      @Nullable UUID id,
+      CommandTurn turn) {
     Fold<S, E> fold = fold(scope, decider);
     UUID firstEventId = id == null ? null : EventIds.of(id, 0);
     for (int attempt = 1; attempt <= retries.attempts(); attempt++) {
@@ -112,9 +144,9 @@ public final class CommandHandler {
         isDuplicate = fold.catchUp(firstEventId);
       }
       if (isDuplicate) {
-        saveAfterRead(fold);
-        return new Decision<>(List.of(), fold.state(), fold.position());
+        return unchanged(fold);
       }
+      require(expected, scope, fold.last());
       List<E> newEvents;
       try {
         newEvents = decider.decide(command, fold.state());
@@ -124,18 +156,25 @@ public final class CommandHandler {
         throw rejection;
       }
       if (newEvents.isEmpty()) {
-        saveAfterRead(fold);
-        return new Decision<>(newEvents, fold.state(), fold.position());
+        return unchanged(fold);
       }
       // Evolve before appending, so that an event never reaches the log if evolve() throws for it.
       S newState = fold.stateAfter(newEvents);
       switch (log.append(scope.append(proposed(newEvents, id), fold.last()))) {
         case AppendResult.Written(var revisions, long position, var repeated) -> {
           fold.saveSnapshotIfDue();
-          return new Decision<>(newEvents, newState, position);
+          return new StreamDecision<>(newEvents, newState, position, revisions.getLast());
         }
         case AppendResult.Refused ignored -> {}
         case AppendResult.ConditionFailed ignored -> {}
+      }
+      if (expected instanceof ExpectedRevision.Exactly
+          || expected instanceof ExpectedRevision.NoStream) {
+        // The other writer has won, unless it was sending the same command.
+        if (fold.catchUp(firstEventId)) {
+          return unchanged(fold);
+        }
+        require(expected, scope, fold.last());
       }
       boolean hasWaited = turn.take();
       if (!hasWaited) {
@@ -145,16 +184,39 @@ public final class CommandHandler {
     throw new ConflictException(scope.toString(), retries.attempts());
   }
 
+  private <S, E> StreamDecision<S, E> unchanged(Fold<S, E> fold) {
+    saveAfterRead(fold);
+    return new StreamDecision<>(List.of(), fold.state(), fold.position(), fold.last());
+  }
+
+  private static void require(ExpectedRevision expected, Scope scope, long actual) {
+    boolean matches =
+        switch (expected) {
+          case ExpectedRevision.Any() -> true;
+          case ExpectedRevision.NoStream() -> actual == Page.NONE;
+          case ExpectedRevision.StreamExists() -> actual != Page.NONE;
+          case ExpectedRevision.Exactly(long revision) -> actual == revision;
+        };
+    if (!matches) {
+      throw new WrongExpectedRevisionException(scope, expected, actual);
+    }
+  }
+
   private <S, E> Fold<S, E> fold(Scope scope, Decider<?, S, E> decider) {
     return new Fold<>(log, events, decider, scope, snapshots);
   }
 
   /** Returns the current state of a stream. */
   public <S, E> S state(String stream, Decider<?, S, E> decider) {
+    return load(stream, decider).state();
+  }
+
+  /** Returns the current state of a stream, with its revision. */
+  public <S, E> StreamState<S> load(String stream, Decider<?, S, E> decider) {
     Fold<S, E> fold = fold(new Scope.Stream(stream), decider);
     fold.catchUp(null);
     saveAfterRead(fold);
-    return fold.state();
+    return new StreamState<>(fold.state(), fold.last());
   }
 
   /**
