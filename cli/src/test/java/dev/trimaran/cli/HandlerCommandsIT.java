@@ -67,6 +67,12 @@ class HandlerCommandsIT {
     Invocation.of("stream append d Opened {}" + store).success();
     assertThat(Invocation.of("proj explain seen --lag -o json" + target).success())
         .contains("\"quarantined\":[]", "\"lag\":1,");
+
+    Files.writeString(file, model.replace("'b'", "'d'"));
+    Invocation.of("proj run --once " + file + target);
+    assertThat(Invocation.of("proj skip seen --all --yes" + target).success())
+        .contains("skip the failed input of every stuck stream (1)");
+    Invocation.of("proj run --once " + file + target).success();
   }
 
   @Test
@@ -125,6 +131,8 @@ class HandlerCommandsIT {
       Invocation.of("handler retry mail a --all" + target).assertFails(2, "or --all");
       Invocation.of("handler retry mail --all --skip" + target).assertFails(2, "discards");
       Invocation.of("handler retry male --all" + target).assertFails(4, "[mail]");
+      Invocation.of("handler skip mail" + target).assertFails(2, "or --all");
+      assertThat(Invocation.of("handler skip mail --all" + target).err()).contains("not confirmed");
       Invocation.of("handler retry mail a" + target).success();
       Invocation.of("handler retry mail b --skip" + target).success();
       Await.until("both streams", () -> sent.containsAll(List.of("ann", "bob")));
@@ -132,6 +140,8 @@ class HandlerCommandsIT {
       assertThat(sent).hasSize(2);
       assertThat(Invocation.of("handler retry mail --all" + target).success())
           .contains("Nothing is stuck");
+      assertThat(Invocation.of("handler skip mail --all --yes" + target).success())
+          .contains("Nothing can be skipped");
       store.append("c", ExpectedRevision.ANY, List.of(new Opened("cy")));
       assertThat(Invocation.of("handler list -o json" + target).success())
           .contains("\"lag\":1,\"leased\":false", "\"lag_events\":1,", "\"lag_seconds\":");

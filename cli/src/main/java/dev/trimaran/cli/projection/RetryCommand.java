@@ -1,5 +1,6 @@
 package dev.trimaran.cli.projection;
 
+import dev.trimaran.cli.output.Confirmation;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.stream.EventOptions;
 import dev.trimaran.client.failure.TrimaranException;
@@ -7,6 +8,7 @@ import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.process.Stuck;
 import dev.trimaran.events.toolkit.projection.Projection;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -65,12 +67,26 @@ abstract class RetryCommand extends ConsoleCommand {
       description = {"Continues a quarantined stream without the event that failed.", BY_NAME},
       footer = {"", "Example:", "  trimaran proj skip balances account-7 --db jdbc:sqlite:bank.db"})
   static final class Skip extends RetryCommand {
-    @Parameters(index = "1", paramLabel = "STREAM", description = STREAM)
-    String stream = "";
+    @Parameters(index = "1", arity = "0..1", paramLabel = "STREAM", description = STREAM)
+    @Nullable String stream;
+
+    @Option(
+        names = "--all",
+        description =
+            "Skip the failed event of every quarantined stream. The requests are stored in the"
+                + " database, and the projection executes them when it runs.")
+    boolean all;
+
+    @Mixin private final Confirmation confirmation = new Confirmation();
 
     @Override
     public void run() {
-      release(stream, true);
+      WorkerOutput.checkKeyOrAll("proj skip", stream != null, all);
+      if (stream != null) {
+        release(stream, true);
+      } else {
+        skipAll(confirmation);
+      }
     }
   }
 
@@ -86,7 +102,7 @@ abstract class RetryCommand extends ConsoleCommand {
     if (isByName()) {
       String name = projector.file.toString();
       WorkerOutput.printRequests(
-          output(), name, "stream", projector.database.admin(admin -> admin.retryAll(name)));
+          output(), name, "stream", projector.database.admin(admin -> admin.retryAll(name)), false);
       return;
     }
     Projection projection = projector.projection(output());
@@ -98,6 +114,16 @@ abstract class RetryCommand extends ConsoleCommand {
     });
     projector.database.requireComplete(projection.name());
     output().result(Map.of("retried", streams), "OK");
+  }
+
+  void skipAll(Confirmation confirmation) {
+    String name = isByName() ? projector.file.toString() : projector.projection(output()).name();
+    List<Stuck> skipped =
+        projector.database.admin(admin -> {
+          confirmation.require(console(), WorkerOutput.skipLoss(admin.status(name)));
+          return admin.skipAll(name);
+        });
+    WorkerOutput.printRequests(output(), name, "stream", skipped, true);
   }
 
   void release(String stream, boolean skip) {

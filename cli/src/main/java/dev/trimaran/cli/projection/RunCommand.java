@@ -76,14 +76,12 @@ final class RunCommand extends ConsoleCommand {
         if (running.position() >= 0) {
           progress.count("catching up", running.position(), last + 1, Unit.EVENTS);
         }
-        Optional<Throwable> failure = running.failure();
-        if (once && failure.filter(Projector::isPermanent).isPresent()) {
-          throw new ProjectionException(
-              name + " cannot continue: " + failure.get().getMessage(), failure.get());
-        }
-        lastReported = reportFailure(failure, lastReported);
+        failIfPermanent(running, name);
+        lastReported = reportFailure(running.failure(), lastReported);
       }
     }
+    // The tables may be up to date although another version of the projection has written them.
+    failIfPermanent(running, name);
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("projection", name);
     data.put("position", running.position());
@@ -91,6 +89,13 @@ final class RunCommand extends ConsoleCommand {
     while (!once) {
       var unused = running.await(Long.MAX_VALUE - 1, POLL_INTERVAL);
       lastReported = reportFailure(running.failure(), lastReported);
+    }
+  }
+
+  private void failIfPermanent(RunningProjection running, String name) {
+    Throwable failure = running.failure().filter(Projector::isPermanent).orElse(null);
+    if (once && failure != null) {
+      throw new ProjectionException(name + " cannot continue: " + failure.getMessage(), failure);
     }
   }
 

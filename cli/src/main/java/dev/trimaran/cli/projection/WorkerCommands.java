@@ -231,7 +231,7 @@ public final class WorkerCommands {
             call(admin ->
                 WorkerOutput.found(
                     () -> admin.retryAll(name), "trimaran " + kind().name() + " list"));
-        WorkerOutput.printRequests(output(), name, kind().key(), stuck);
+        WorkerOutput.printRequests(output(), name, kind().key(), stuck, false);
       }
     }
   }
@@ -242,14 +242,31 @@ public final class WorkerCommands {
         "Requests that a stuck stream or process continue without the input that failed.",
         STORED
       },
-      footer = {"", "Example:", EXAMPLE + "skip billing order-7"})
+      footer = {"", "Examples:", EXAMPLE + "skip billing order-7", EXAMPLE + "skip billing --all"})
   static final class Skip extends OnStuck {
-    @Parameters(index = "1", paramLabel = "KEY", description = KEY)
-    String key = "";
+    @Parameters(index = "1", arity = "0..1", paramLabel = "KEY", description = KEY)
+    @Nullable String key;
+
+    @Option(
+        names = "--all",
+        description = "Skip the failed input of every stream or process that is stuck.")
+    boolean all;
+
+    @Mixin private final Confirmation confirmation = new Confirmation();
 
     @Override
     public void run() {
-      request(key, true);
+      WorkerOutput.checkKeyOrAll(kind().name() + " skip", key != null, all);
+      if (key != null) {
+        request(key, true);
+        return;
+      }
+      List<Stuck> skipped =
+          call(admin -> {
+            confirmation.require(console(), WorkerOutput.skipLoss(status(admin)));
+            return admin.skipAll(name);
+          });
+      WorkerOutput.printRequests(output(), name, kind().key(), skipped, true);
     }
   }
 

@@ -43,28 +43,42 @@ final class WorkerOutput {
         "Requested that %s %s the input at position %s.".formatted(name, action, stuck.position()));
   }
 
-  static void checkRetry(String command, boolean hasKey, boolean all, boolean skip) {
+  static void checkKeyOrAll(String subcommand, boolean hasKey, boolean all) {
     if (hasKey == all) {
       throw TrimaranException.usage(
           "pass either one stuck stream or process, or --all",
-          "trimaran " + command + " retry --help");
-    }
-    if (all && skip) {
-      throw TrimaranException.usage(
-          "--skip cannot be combined with --all, because it discards an input",
-          "skip each input with: trimaran " + command + " skip");
+          "trimaran " + subcommand + " --help");
     }
   }
 
-  static void printRequests(Output output, String name, String field, List<Stuck> stuck) {
+  static void checkRetry(String command, boolean hasKey, boolean all, boolean skip) {
+    checkKeyOrAll(command + " retry", hasKey, all);
+    if (all && skip) {
+      throw TrimaranException.usage(
+          "--skip cannot be combined with --all, because it discards inputs",
+          "to discard them, run: trimaran " + command + " skip NAME --all");
+    }
+  }
+
+  /** Describes what {@code skip --all} discards, for its confirmation. */
+  static String skipLoss(WorkerStatus worker) {
+    return "%s will discard the failed input of each stuck stream or process (%s)."
+        .formatted(worker.name(), worker.stuck().size());
+  }
+
+  static void printRequests(
+      Output output, String name, String field, List<Stuck> stuck, boolean skip) {
     Map<String, Object> data = new LinkedHashMap<>();
-    data.put("requested", "retry");
+    data.put("requested", skip ? "skip" : "retry");
     data.put("stuck", stuck.stream().map(each -> data(field, each)).toList());
+    String action = skip ? "skip the failed input of" : "retry";
+    String nothing = skip ? "Nothing can be skipped in " : "Nothing is stuck in ";
     output.result(
         data,
         stuck.isEmpty()
-            ? "Nothing is stuck in " + name + "."
-            : "Requested that %s retry every stuck %s (%s).".formatted(name, field, stuck.size()));
+            ? nothing + name + "."
+            : "Requested that %s %s every stuck %s (%s)."
+                .formatted(name, action, field, stuck.size()));
   }
 
   static Map<String, Object> data(String field, Stuck stuck) {

@@ -124,7 +124,7 @@ public final class HandlerWorker implements AutoCloseable {
             ? " has a stuck stream; "
             : " has the maximum of "
                 + Settings.MAX_STUCK
-                + " stuck streams, and waits until one of them recovers:"
+                + " stuck streams, and is paused until one of them recovers:"
                 + " fix the cause or skip the failed events; ";
     return worker
         .failure()

@@ -60,12 +60,28 @@ record LogAdmin(EventLog log, WorkerLog.Kind kind, DueTimes dueTimes) implements
 
   @Override
   public List<Stuck> retryAll(String name) {
+    return requestAll(name, false);
+  }
+
+  @Override
+  public List<Stuck> skipAll(String name) {
+    return requestAll(name, true);
+  }
+
+  private List<Stuck> requestAll(String name, boolean skip) {
     StoredWorker stored = get(name);
-    List<StoredBacklog> stuck = stored.stuck();
+    List<StoredBacklog> stuck =
+        stored.stuck().stream().filter(each -> !skip || canSkip(each)).toList();
     if (!stuck.isEmpty()) {
-      stored.request(stuck, false);
+      stored.request(stuck, skip);
     }
     return WorkerLog.explained(stuck);
+  }
+
+  private boolean canSkip(StoredBacklog stuck) {
+    return kind != WorkerLog.Kind.PROCESS
+        || !stuck.input().isEmpty()
+        || stuck.key().startsWith(RoutingSession.STREAM_PREFIX);
   }
 
   @Override
@@ -88,10 +104,7 @@ record LogAdmin(EventLog log, WorkerLog.Kind kind, DueTimes dueTimes) implements
                 new IllegalArgumentException(
                     "%s %s is not stuck in %s: its status lists what is stuck"
                         .formatted(kind.key, key, stored.streams().label())));
-    if (skip
-        && kind == WorkerLog.Kind.PROCESS
-        && stuck.input().isEmpty()
-        && !key.startsWith(RoutingSession.STREAM_PREFIX)) {
+    if (skip && !canSkip(stuck)) {
       throw new IllegalStateException(
           "the checkpoint does not name an input of process "
               + key

@@ -136,7 +136,7 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
     String limit =
         stuck.size() < Settings.MAX_STUCK
             ? ""
-            : stuck.size() + " processes are stuck, so all others wait; ";
+            : stuck.size() + " processes are stuck, so the worker is paused and all others wait; ";
     return running
         .runner()
         .worker()

@@ -93,6 +93,16 @@ public interface WorkerAdmin {
   Stuck skip(String name, String key);
 
   /**
+   * Like {@link #skip}, but for every stream or process that is stuck now. A key whose failed input
+   * is unknown stays stuck.
+   *
+   * @return the failures whose inputs are skipped
+   */
+  default List<Stuck> skipAll(String name) {
+    return status(name).stuck().stream().map(stuck -> skip(name, stuck.key())).toList();
+  }
+
+  /**
    * Makes a worker start again at the first event of the log, even if it is running or had started
    * from now. A handler repeats its calls with the same idempotency keys. A projection's tables are
    * deleted and filled again. A process keeps its state, and receives only inputs that are new to

@@ -47,7 +47,7 @@ final class Notes {
   /** Stores the requests that are not stored yet. */
   static void add(Connection db, String projection, List<Request> requests) throws SQLException {
     // The row lock keeps two operators from inserting the same request.
-    Database.update(db, "UPDATE trimaran_projections SET epoch = epoch WHERE name = ?", projection);
+    ProjectionRegistry.lock(db, projection);
     Set<String> keys = new HashSet<>();
     requests(db, projection).forEach(stored -> keys.add(stored.key()));
     try (PreparedStatement insert = db.prepareStatement(INSERT)) {

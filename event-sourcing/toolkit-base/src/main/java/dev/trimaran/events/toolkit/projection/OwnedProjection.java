@@ -43,6 +43,7 @@ final class OwnedProjection extends ProjectionAdapter {
 
   private final String id = UUID.randomUUID().toString();
   private final Lock lock = new ReentrantLock();
+  private final Supersession supersession;
   private boolean hasStaleTables;
   private @Nullable Ownership acquired;
   private boolean ownerReadsLess;
@@ -66,6 +67,7 @@ final class OwnedProjection extends ProjectionAdapter {
     this.retries = new AutomaticRetries(waits);
     this.workers = workers;
     this.hasStaleTables = hasStaleTables;
+    this.supersession = new Supersession(context.registry(), projection);
   }
 
   void prepare() throws SQLException {
@@ -102,8 +104,15 @@ final class OwnedProjection extends ProjectionAdapter {
 
   private Result.Observed observe(Connection db) throws SQLException {
     String owner = context.registry().holder(db, projection.name());
+    Ownership stored = ProjectionRegistry.find(db, projection.name());
+    if (supersession.observe(stored, !owner.isEmpty())) {
+      isStandby = true;
+      ownerReadsLess = false;
+      // The lease must look taken even while it is free.
+      return new Result.Observed("newer version", false, 0, false, settings().types());
+    }
     isStandby = !owner.isEmpty() && !owner.equals(id);
-    List<CheckpointDetails.Row> rows = currentCheckpoints(db);
+    List<CheckpointDetails.Row> rows = writableCheckpoints(db, stored);
     CheckpointDetails details = rows.isEmpty() ? null : rows.getFirst().details();
     // A new owner of this release records its types a moment after it has acquired the lease.
     if (isStandby && details == null && ++legacyObservations == 10) {
@@ -124,8 +133,8 @@ final class OwnedProjection extends ProjectionAdapter {
   }
 
   /** Throws a {@link ProjectionException} if this instance must not write to the tables. */
-  private List<CheckpointDetails.Row> currentCheckpoints(Connection db) throws SQLException {
-    Ownership stored = ProjectionRegistry.find(db, projection.name());
+  private List<CheckpointDetails.Row> writableCheckpoints(Connection db, @Nullable Ownership stored)
+      throws SQLException {
     if (stored == null || stored.generation() == 0) {
       return List.of();
     }
@@ -190,19 +199,33 @@ final class OwnedProjection extends ProjectionAdapter {
         .lag(log(), clock, settings().types());
   }
 
+  /** The checkpoints of the current tables, and whether this version has built them. */
+  private record Checkpoints(List<CheckpointDetails.Row> rows, boolean hasOwnVersion) {}
+
+  private Checkpoints checkpoints(Connection db) throws SQLException {
+    Ownership stored = ProjectionRegistry.find(db, projection.name());
+    return stored == null || stored.version() == projection.version()
+        ? new Checkpoints(writableCheckpoints(db, stored), true)
+        : new Checkpoints(CheckpointDetails.read(db, stored), false);
+  }
+
   @Override
   long storedPosition() {
     try {
       prepare();
       List<String> types = settings().types();
-      List<CheckpointDetails.Row> rows = context.database().read(this::currentCheckpoints);
+      Checkpoints stored = context.database().read(this::checkpoints);
+      List<CheckpointDetails.Row> rows = stored.rows();
       if (!rows.equals(verified) || hasLostHistory) {
         rows.forEach(row -> verify(row.coverage(types), row.history()));
         verified = rows;
       }
       lastFailure = null;
+      // The tables of another version never receive the types that only this version follows.
       return rows.stream()
-          .mapToLong(row -> row.coverage(types).adopt(types, row.position()).readFrom())
+          .map(row -> row.coverage(types))
+          .map(each -> stored.hasOwnVersion() ? each.adopt(types, each.position()) : each)
+          .mapToLong(Coverage::readFrom)
           .min()
           .orElse(0);
     } catch (SQLException | ProjectionException | EventLogException e) {
@@ -217,6 +240,11 @@ final class OwnedProjection extends ProjectionAdapter {
       lastFailure = null;
     }
     super.report(notice);
+  }
+
+  @Override
+  Optional<Throwable> superseded() {
+    return supersession.reason();
   }
 
   @Override

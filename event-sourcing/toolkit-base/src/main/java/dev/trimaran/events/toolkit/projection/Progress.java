@@ -13,8 +13,11 @@ import java.time.Duration;
  */
 public record Progress(long position, long head, double perSecond, Duration left) {
 
-  static Progress of(long position, long head, Duration spent) {
-    double rate = position / Math.max(1e-3, spent.toNanos() / 1e9);
+  /**
+   * Measures the progress since a first position, which is 0 unless another process began the work.
+   */
+  static Progress of(long first, long position, long head, Duration spent) {
+    double rate = Math.max(0, position - first) / Math.max(1e-3, spent.toNanos() / 1e9);
     long left = rate > 0 ? (long) (Math.max(0, head - position) / rate * 1e3) : 0;
     return new Progress(position, head, rate, Duration.ofMillis(left));
   }

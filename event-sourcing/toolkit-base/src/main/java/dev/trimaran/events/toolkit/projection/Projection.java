@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -210,13 +209,7 @@ public final class Projection {
   void requireVersion(int tablesVersion) {
     requireNotOlderThan(tablesVersion);
     if (version > tablesVersion) {
-      throw new ProjectionException(
-          String.format(
-              Locale.ROOT,
-              "projection %s is at version %d, but its tables were built by version %d: rebuild it",
-              name,
-              version,
-              tablesVersion));
+      throw ProjectionException.ofOlderTables(name, version, tablesVersion);
     }
   }
 
@@ -227,16 +220,7 @@ public final class Projection {
    */
   void requireNotOlderThan(int tablesVersion) {
     if (version < tablesVersion) {
-      throw new ProjectionException(
-          String.format(
-              Locale.ROOT,
-              "this instance has version %d of projection %s, which is older than version %d in the"
-                  + " database, so it will not modify the tables: upgrade or stop this instance. To"
-                  + " roll back deliberately, give the old definition a version above %d",
-              version,
-              name,
-              tablesVersion,
-              tablesVersion));
+      throw ProjectionException.ofNewerTables(name, version, tablesVersion);
     }
   }
 

@@ -84,6 +84,11 @@ abstract class ProjectionAdapter implements Adapter {
 
   abstract List<Quarantined> quarantined();
 
+  /** Returns the explanation if a newer version has built the tables. */
+  Optional<Throwable> superseded() {
+    return Optional.empty();
+  }
+
   /** Measures the lag of the checkpoint, whichever instance has written it. */
   abstract Optional<Lag> storedLag(WorkerClock clock) throws SQLException;
 

@@ -127,6 +127,16 @@ record ProjectionAdmin(Database database, @Nullable EventLog log) implements Wor
   }
 
   @Override
+  public List<Stuck> skipAll(String name) {
+    List<Stuck> failed =
+        get(name).stuck().stream()
+            .filter(each -> !each.reason().equals(Quarantine.NOT_ATTEMPTED))
+            .toList();
+    store(name, failed, true);
+    return failed;
+  }
+
+  @Override
   public Stuck retry(String name, String key) {
     return request(name, key, false);
   }

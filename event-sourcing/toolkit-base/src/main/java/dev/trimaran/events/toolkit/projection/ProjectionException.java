@@ -11,6 +11,27 @@ public final class ProjectionException extends RuntimeException {
   /** Whether the projection failed because its tables cannot be created. */
   private boolean ofSchema;
 
+  private boolean needsRebuild;
+
+  static ProjectionException ofOlderTables(String projection, int version, int tablesVersion) {
+    var failure =
+        new ProjectionException(
+            "projection %s is at version %s, but its tables were built by version %s: rebuild it"
+                .formatted(projection, version, tablesVersion));
+    failure.needsRebuild = true;
+    return failure;
+  }
+
+  static ProjectionException ofNewerTables(String projection, int version, int tablesVersion) {
+    return new ProjectionException(
+        """
+        version %s of projection %s is superseded: it is older than version %s in the database, so \
+        this instance will not modify the tables. To roll back deliberately, give the old definition \
+        a version above %s\
+        """
+            .formatted(version, projection, tablesVersion, tablesVersion));
+  }
+
   static ProjectionException ofSchema(String projection, ProjectionException reason) {
     var failure =
         new ProjectionException(
@@ -33,6 +54,13 @@ public final class ProjectionException extends RuntimeException {
 
   boolean isSchemaError() {
     return ofSchema;
+  }
+
+  /**
+   * Returns whether the projection waits for a rebuild, because an older version built its tables.
+   */
+  public boolean needsRebuild() {
+    return needsRebuild;
   }
 
   public ProjectionException(String message) {

@@ -183,7 +183,7 @@ final class ProjectionRegistry {
   }
 
   /** Stores a new epoch in the checkpoints, and in those of their details that are valid. */
-  private static void fence(Connection db, Ownership taken) throws SQLException {
+  static void fence(Connection db, Ownership taken) throws SQLException {
     String where = " WHERE projection = ? AND generation = ?";
     String name = taken.projection();
     List<Long> epochs =
@@ -208,6 +208,11 @@ final class ProjectionRegistry {
           taken.generation(),
           epoch);
     }
+  }
+
+  /** Locks a projection's row until the transaction ends. */
+  static void lock(Connection db, String name) throws SQLException {
+    update(db, "UPDATE trimaran_projections SET epoch = epoch WHERE name = ?", name);
   }
 
   static List<String> names(Connection db) throws SQLException {

@@ -15,6 +15,7 @@ import java.sql.SQLException;
 import java.sql.SQLTransientException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
@@ -29,9 +30,13 @@ final class ProjectionRun implements RunningProjection {
   private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
 
   /** A single failure may only mean that two instances tried to start concurrently. */
-  private static final int START_ATTEMPTS = 3;
+  static final int START_ATTEMPTS = 3;
+
+  /** The time that {@link #await} allows for its first read, even with a shorter timeout. */
+  private static final long FIRST_READ_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private final RunningWorker running;
+  private final SharedPosition stored = new SharedPosition(() -> adapter().storedPosition());
 
   /** See {@link RunningWorker} for the factory's argument. */
   ProjectionRun(EventLog log, LongFunction<ProjectionAdapter> factory) {
@@ -114,14 +119,27 @@ final class ProjectionRun implements RunningProjection {
     ProjectionAdapter adapter = adapter();
     Predicate<WorkerCore> isReached =
         core -> core.handledBefore() > position && !adapter.hasLostHistory;
-    while (position() <= position) {
+    long reached = positionWithin(Math.max(FIRST_READ_NANOS, deadline - System.nanoTime()));
+    while (reached <= position) {
       long remainingNanos = deadline - System.nanoTime();
       if (remainingNanos <= 0) {
         return false;
       }
       running.runner().await(isReached, Duration.ofNanos(Math.min(remainingNanos, POLL_NANOS)));
+      reached = positionWithin(deadline - System.nanoTime());
     }
     return true;
+  }
+
+  private long positionWithin(long timeoutNanos) throws InterruptedException {
+    OptionalLong own = ownPosition();
+    return own.isPresent() ? own.getAsLong() : stored.read(timeoutNanos);
+  }
+
+  /** Returns the position if this instance has loaded the checkpoint. */
+  private OptionalLong ownPosition() {
+    long own = running.runner().worker().query(WorkerCore::handledBefore);
+    return own < 0 ? OptionalLong.empty() : OptionalLong.of(adapter().hasLostHistory ? -1 : own);
   }
 
   private boolean applyInline(long position, long deadline) throws InterruptedException {
@@ -156,11 +174,7 @@ final class ProjectionRun implements RunningProjection {
    */
   @Override
   public long position() {
-    long own = running.runner().worker().query(WorkerCore::handledBefore);
-    if (own >= 0) {
-      return adapter().hasLostHistory ? -1 : own;
-    }
-    return running.isStarted() ? adapter().storedPosition() : -1;
+    return ownPosition().orElseGet(() -> running.isStarted() ? adapter().storedPosition() : -1);
   }
 
   @Override
@@ -176,6 +190,7 @@ final class ProjectionRun implements RunningProjection {
         .worker()
         .failure()
         .or(() -> Optional.ofNullable(adapter.lastFailure))
+        .or(adapter::superseded)
         .or(() -> adapter.blocked.values().stream().findFirst())
         .or(() ->
             adapter.quarantined().stream()

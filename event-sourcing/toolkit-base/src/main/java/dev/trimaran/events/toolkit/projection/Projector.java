@@ -96,6 +96,38 @@ public final class Projector {
         context.with(context.reporter().plusListener(listener)), clock, startedProjections);
   }
 
+  /**
+   * Returns a projector with the same log, database and options, whose runs do not count for {@link
+   * #hasStarted}.
+   *
+   * @hidden for the Spring Boot starter
+   */
+  public Projector detached() {
+    return new Projector(context, clock, new ConcurrentHashMap<>());
+  }
+
+  /**
+   * Creates the empty tables of a new projection without running it, for example before a library
+   * validates the schema. It does nothing if any version of the projection has tables.
+   *
+   * @throws ProjectionException if the schema is invalid or the database fails
+   */
+  public void createTables(Projection projection) {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        if (!projection.tables().isEmpty()) {
+          generations.current(validate(projection));
+        }
+        return;
+      } catch (SQLException e) {
+        // Another instance may be creating the same tables.
+        if (attempt == ProjectionRun.START_ATTEMPTS || !Dialect.isTransient(e)) {
+          throw wrapFailure("create the tables of", projection.name(), e);
+        }
+      }
+    }
+  }
+
   // ---- running
 
   /**
@@ -203,6 +235,11 @@ public final class Projector {
    * Rebuilds a projection by populating new tables alongside the active tables and then switching
    * readers to the new tables. Readers see no interruption, and {@linkplain Effect side effects}
    * are not repeated. A failed rebuild leaves the active tables unchanged.
+   *
+   * <p>Any number of instances can call this method. One of them builds a new version, while the
+   * others wait. If the builder crashes, another continues its work after the {@linkplain
+   * Options#lease lease} has expired. A rebuild that keeps the version waits too, but then starts
+   * at the first event.
    *
    * @param workers the number of parallel workers, from 1 to 64. The rebuild uses one worker on
    *     SQLite, and while the workers' transactions conflict

@@ -2,6 +2,7 @@ package dev.trimaran.events.toolkit.projection;
 
 import dev.trimaran.events.toolkit.log.Timeouts;
 import dev.trimaran.events.toolkit.subscription.Backoff;
+import java.lang.System.Logger.Level;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,6 +36,9 @@ import java.util.function.Consumer;
  * <p>The new generation never overtakes the current generation. For each event, it is therefore
  * clear which generation handles the event first, and only that generation causes the event's side
  * effects.
+ *
+ * <p>One process at a time does this work, under a {@link RebuildLease}. Other processes that ask
+ * for the same version wait for it, and continue its generation if the lease expires.
  */
 final class Rebuild {
 
@@ -61,7 +65,14 @@ final class Rebuild {
   private final InterruptibleWaits waits = new InterruptibleWaits();
   private final SkippedErasures erasures = new SkippedErasures();
   private final WriteGate gate;
+  private final RebuildLease lease;
   private final long startNanos = System.nanoTime();
+
+  /**
+   * The position that another builder had reached when this rebuild began, or -1 before that is
+   * known.
+   */
+  private long firstPosition = -1;
 
   Rebuild(
       ProjectionContext context,
@@ -75,6 +86,7 @@ final class Rebuild {
     this.projection = projection;
     this.watcher = watcher;
     this.gate = new WriteGate(context, Timeouts.MAX);
+    this.lease = new RebuildLease(context, projection);
   }
 
   /** Runs the rebuild, and returns once readers use the new tables. */
@@ -89,35 +101,117 @@ final class Rebuild {
               .formatted(projection.name(), shared.getFirst()));
     }
     Ownership current = generations.current(projection);
-    projection.requireNotOlderThan(current.version());
+    boolean isUpgrade = current.version() < projection.version();
+    while (current != null) {
+      projection.requireNotOlderThan(current.version());
+      if (isUpgrade && current.version() == projection.version()) {
+        return; // Another builder has finished the work.
+      }
+      RebuildLease.Builder other = lease.blocker();
+      if (other != null) {
+        report(other.position(), Math.max(other.position(), lowestPosition(current)));
+        waits.sleep(REPORT_INTERVAL);
+      } else if (build(current, workers)) {
+        return;
+      }
+      current = generations.find(projection);
+    }
+    throw new ProjectionException(
+        "this rebuild of %s was canceled because the projection was deleted or reset"
+            .formatted(projection.name()));
+  }
+
+  /**
+   * Claims the lease and replaces the generation. Returns false if another builder has the lease.
+   */
+  private boolean build(Ownership current, int workers) throws SQLException, InterruptedException {
     projection
         .sql()
         .requireConversions(projection.name(), context.events(), generations.checkpoints(current));
-    Ownership next = generations.createNext(projection, current, workers);
-    try {
-      int failures = 0;
-      catchUp(current, next, workers);
-      while (!swap(current, next, workers)) {
-        if (!SWAP_BACKOFF.again(++failures)) {
-          throw new ProjectionException(
-              """
-              the rebuild of %s is complete, but readers hold locks on the old tables: end \
-              their transactions and rebuild again\
-              """
-                  .formatted(projection.name()));
-        }
-        waits.sleep(SWAP_BACKOFF.pause(failures));
-        catchUp(current, next, workers);
-      }
-    } catch (SQLException | RuntimeException | InterruptedException e) {
-      try {
-        generations.remove(projection, next.generation());
-      } catch (SQLException left) {
-        e.addSuppressed(left);
-      }
-      throw e;
+    Ownership next = lease.claim(current);
+    if (next == null) {
+      return false;
     }
+    try {
+      if (next.generation() == 0) {
+        firstPosition = 0;
+        next = generations.createNext(projection, current, workers, next.epoch());
+      } else {
+        reportContinuation(next);
+      }
+      fillAndSwap(current, next, workers);
+    } catch (SQLException | RuntimeException | InterruptedException e) {
+      if (discard(next, e) || e instanceof InterruptedException) {
+        throw e;
+      }
+      return false;
+    }
+    lease.release();
     generations.retire(projection, current.generation(), waits);
+    return true;
+  }
+
+  private void reportContinuation(Ownership next) throws SQLException {
+    long position = lowestPosition(next);
+    firstPosition = firstPosition < 0 ? position : firstPosition;
+    ProjectionReporter.LOG.log(
+        Level.INFO,
+        """
+        projection %s continues an interrupted rebuild at position %s. If its code has changed since \
+        then, rebuild it again\
+        """
+            .formatted(projection.name(), position));
+  }
+
+  /** Cleans up after a failure. Returns false if the work now belongs to another builder. */
+  private boolean discard(Ownership next, Exception failure) {
+    try {
+      if (!lease.renew()) {
+        return false;
+      }
+      generations.remove(projection, next.generation());
+      lease.release();
+    } catch (SQLException left) {
+      failure.addSuppressed(left);
+    }
+    return true;
+  }
+
+  private void fillAndSwap(Ownership current, Ownership next, int workers)
+      throws SQLException, InterruptedException {
+    for (int attempt = 1; ; attempt++) {
+      catchUp(current, next, workers);
+      renewLease(next); // A former builder must not take the projection from its owner.
+      if (swap(current, next, workers)) {
+        return;
+      }
+      if (!SWAP_BACKOFF.again(attempt)) {
+        throw new ProjectionException(
+            """
+            the rebuild of %s is complete, but readers hold locks on the old tables: end \
+            their transactions and rebuild again\
+            """
+                .formatted(projection.name()));
+      }
+      waits.sleep(SWAP_BACKOFF.pause(attempt));
+    }
+  }
+
+  private void renewLease(Ownership next) throws SQLException {
+    boolean isHeld;
+    try {
+      isHeld = lease.renew();
+    } catch (SQLException e) {
+      return; // The writers report an outage if it lasts, and the epoch fences them.
+    }
+    if (!isHeld) {
+      throw new FencedException(next);
+    }
+  }
+
+  /** Returns 0 if the generation has been dropped. */
+  private long lowestPosition(Ownership generation) throws SQLException {
+    return generations.positions(generation).stream().min(Long::compare).orElse(0L);
   }
 
   /**
@@ -130,7 +224,7 @@ final class Rebuild {
     long closest = Long.MAX_VALUE;
     Instant since = clock.instant();
     while (true) {
-      long head = Collections.min(generations.positions(current));
+      long head = lowestPosition(current);
       List<Long> positions = checkpointsOf(next);
       long distance = head - Collections.min(positions);
       if (distance <= MAX_TAKEOVER_LAG) {
@@ -225,6 +319,9 @@ final class Rebuild {
         while (finished == null) {
           finished = completions.poll(REPORT_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
           report(work.position(), head);
+          if (lease.isDue()) {
+            renewLease(task.owner());
+          }
         }
         finished.get();
       } catch (ExecutionException e) {
@@ -236,7 +333,10 @@ final class Rebuild {
   }
 
   private void report(long position, long head) {
-    watcher.accept(
-        Progress.of(Math.max(0, position), head, Duration.ofNanos(System.nanoTime() - startNanos)));
+    if (firstPosition < 0) {
+      firstPosition = position;
+    }
+    Duration spent = Duration.ofNanos(System.nanoTime() - startNanos);
+    watcher.accept(Progress.of(firstPosition, Math.max(0, position), head, spent));
   }
 }

@@ -15,7 +15,12 @@ public interface RunningProjection extends AutoCloseable {
   /**
    * Waits until the read model reflects the given event and all earlier events. Events of
    * {@linkplain Quarantined quarantined} streams count as processed, although they have not been
-   * applied.
+   * applied. It does not matter which instance or which version of the projection writes the
+   * tables.
+   *
+   * <p>Unless the projection is inline, this method returns by its timeout even if the database
+   * does not answer. A first read of another instance's checkpoint may take 500 ms, however short
+   * the timeout is.
    *
    * @param position the position of the event, as returned by its append
    * @return true if the position was reached, or false if the timeout elapsed first
@@ -41,7 +46,8 @@ public interface RunningProjection extends AutoCloseable {
    * Returns the failure that currently blocks the projection, if any. The projection retries
    * automatically. A {@link WorkerException} means that a call hangs. If the projection is running
    * but has suspended a stream because one of the stream's events failed, returns a {@link
-   * QuarantineException}.
+   * QuarantineException}. An instance whose version is superseded returns a {@link
+   * ProjectionException}, although its {@link #await} still works.
    */
   Optional<Throwable> failure();
 

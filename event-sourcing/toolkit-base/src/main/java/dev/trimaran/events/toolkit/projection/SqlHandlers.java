@@ -7,11 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The handlers of a {@link SqlProjection}, and the form in which they receive events. */
-record SqlHandlers(Form form, Map<String, Handler<EventValues>> byType) {
+/**
+ * The handlers of a {@link SqlProjection}, the form in which they receive events, and their source.
+ */
+record SqlHandlers(Form form, Map<String, Handler<EventValues>> byType, String text) {
 
   /** The handlers of a projection that is written in Java. */
-  static final SqlHandlers NONE = new SqlHandlers(Form.STORED, Map.of());
+  static final SqlHandlers NONE = new SqlHandlers(Form.STORED, Map.of(), "");
 
   enum Form {
     CURRENT,

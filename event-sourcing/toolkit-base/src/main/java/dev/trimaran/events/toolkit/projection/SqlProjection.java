@@ -68,10 +68,12 @@ public final class SqlProjection {
 
   /**
    * Matches named parameters and question marks. It also matches casts ({@code ::}) and array slice
-   * bounds ({@code [1:2]}), so that their colons are not mistaken for parameters.
+   * bounds ({@code [1:2]}), so that their colons are not mistaken for parameters. A hyphen is a
+   * minus sign, except in a metadata key.
    */
   private static final Pattern PARAMETER =
-      SqlText.pattern("::|(?<=[\\d\\[]):\\d|\\?\\??|:([\\w$]+(?:\\.[\\w$]+)*)");
+      SqlText.pattern(
+          "::|(?<=[\\d\\[]):\\d|\\?\\??|:(\\$metadata\\.\\w+(?:[.-]\\w+)*|[\\w$]+(?:\\.[\\w$]+)*)");
 
   private static final Pattern TRANSACTION_CONTROL =
       SqlText.pattern("(?:BEGIN|START\\s+TRANSACTION|COMMIT|END|ROLLBACK(?!\\s+TO))\\b");
@@ -126,7 +128,7 @@ public final class SqlProjection {
     byType(sections)
         .forEach(
             (type, statements) -> handlers.put(type, (values, db) -> run(statements, values, db)));
-    return projection.with(new SqlHandlers(form(script), handlers));
+    return projection.with(new SqlHandlers(form(script), handlers, script));
   }
 
   /**
@@ -262,6 +264,14 @@ is an ordinary comment, start it with a different word\
         throw new ProjectionException(
             "'?' placeholders are not supported in: %s; use a named event field, such as :account"
                 .formatted(text));
+      }
+      if (token.group().matches(".*-[\\d.]+")) {
+        throw new ProjectionException(
+            """
+            %s could be a metadata key or a subtraction: put spaces around a minus sign, and read a \
+            key that ends in a hyphen and digits in Java\
+            """
+                .formatted(token.group()));
       }
       if (token.group(1) != null) {
         names.add(token.group(1));

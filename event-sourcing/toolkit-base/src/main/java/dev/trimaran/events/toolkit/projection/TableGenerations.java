@@ -8,7 +8,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -142,7 +141,7 @@ final class TableGenerations {
     Ownership stored = find(projection);
     if (stored == null) {
       stored = acquireAnyVersion(projection, "first");
-      release(stored);
+      releaseIfOwned(stored);
     }
     return stored;
   }
@@ -264,8 +263,11 @@ final class TableGenerations {
    * Creates a new, empty generation that is not visible to readers, and drops any generation that
    * an earlier rebuild left behind. If the earlier rebuild is still running, it will fail because
    * its checkpoints no longer exist.
+   *
+   * @param epoch the epoch of the {@link RebuildLease}
    */
-  Ownership createNext(Projection projection, Ownership current, int parts) throws SQLException {
+  Ownership createNext(Projection projection, Ownership current, int parts, long epoch)
+      throws SQLException {
     return context
         .database()
         .transaction(db -> {
@@ -282,9 +284,6 @@ final class TableGenerations {
               drop(db, projection.name(), generation);
             }
           }
-          long epoch =
-              // a random epoch distinguishes this rebuild from others
-              ThreadLocalRandom.current().nextLong(Long.MIN_VALUE, 0);
           var next = new Ownership(projection.name(), last + 1, projection.version(), epoch);
           create(db, projection, next, parts);
           if (context.database().dialect(db) == Dialect.POSTGRESQL) {
@@ -336,7 +335,7 @@ final class TableGenerations {
         });
   }
 
-  private static boolean isCurrent(Connection db, Ownership generation) throws SQLException {
+  static boolean isCurrent(Connection db, Ownership generation) throws SQLException {
     Ownership active = ProjectionRegistry.find(db, generation.projection());
     return active != null && active.generation() == generation.generation();
   }

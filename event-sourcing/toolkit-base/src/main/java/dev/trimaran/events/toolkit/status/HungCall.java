@@ -4,7 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * A call of the application's code that has run for longer than the worker's lease.
+ * A call of the application's code that has run for longer than the worker's lease, and than any
+ * call timeout.
  *
  * @param key the stream of the event, or the ID of the process
  * @param position the log position of the event, or of the step that has set the deadline

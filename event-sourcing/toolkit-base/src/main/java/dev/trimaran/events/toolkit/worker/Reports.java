@@ -61,6 +61,14 @@ final class Reports {
         describe(added).forEach(call -> log(Level.WARNING, "hangs: " + call, null));
         adapter.reportHanging(describe(calls));
       }
+      case Notice.Paused() ->
+          log(
+              Level.ERROR,
+              "is paused, because "
+                  + Settings.MAX_STUCK
+                  + " streams or processes are stuck: fix the cause and retry them, or skip their"
+                  + " failed inputs",
+              null);
       case Notice.PassingOver(var types) ->
           log(
               Level.WARNING,

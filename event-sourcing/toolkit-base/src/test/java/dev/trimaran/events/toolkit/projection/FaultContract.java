@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Despite faults, a read model matches the log, effects occur once, and reads succeed. */
-abstract class FaultContract extends DeploymentContract {
+abstract class FaultContract extends VersionContract {
 
   /** Limits the appends during a rebuild, so that even a slow rebuild finishes. */
   private static final int MAX = 10_000;

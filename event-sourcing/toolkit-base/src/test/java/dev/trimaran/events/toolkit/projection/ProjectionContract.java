@@ -368,14 +368,14 @@ abstract class ProjectionContract {
     Ownership before = generations.current(Bank.BALANCES);
     projector().rebuild(Bank.BALANCES, 1, unused -> {});
 
-    assertThatThrownBy(() -> generations.createNext(Bank.BALANCES, before, 1))
+    assertThatThrownBy(() -> generations.createNext(Bank.BALANCES, before, 1, -1))
         .isInstanceOf(ProjectionException.class)
         .hasMessageContaining("another rebuild of balances finished first");
     Ownership current = generations.current(Bank.BALANCES);
     generations.remove(
         Bank.BALANCES, current.generation()); // Simulates a swap whose reply was lost.
-    Ownership removed = generations.createNext(Bank.BALANCES, current, 1);
-    generations.createNext(Bank.BALANCES, current, 1);
+    Ownership removed = generations.createNext(Bank.BALANCES, current, 1, -2);
+    generations.createNext(Bank.BALANCES, current, 1, -3);
     Ownership taken = generations.acquireAnyVersion(Bank.BALANCES, "rebuild");
     assertThatThrownBy(() -> generations.swap(Bank.BALANCES, taken, removed))
         .isInstanceOf(FencedException.class);

@@ -3,6 +3,8 @@ package dev.trimaran.events.toolkit.projection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.events.toolkit.EventStore;
+import dev.trimaran.events.toolkit.context.Metadata;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.ContentType;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
@@ -54,6 +56,34 @@ class SqlProjectionTest {
           .containsExactly("ann7:no value; account-annnull");
     }
     assertThat(Projector.list(database).getFirst().version()).isEqualTo(3);
+  }
+
+  @Test
+  void aHyphenBelongsToAMetadataKeyButNotToAField() throws Exception {
+    var bank = new Bank();
+    var database = new JdbcDatabase("jdbc:sqlite:" + directory.resolve("keys.db"));
+    String text =
+        """
+        -- projection keys
+        CREATE TABLE {keys} (value TEXT);
+        -- on Deposited
+        INSERT INTO {keys} VALUES (:$metadata.x-user-id || (:amount-1) || :$metadata.x-user-id--a comment
+        );
+        """;
+    Metadata.NONE
+        .with("x-user-id", "u7")
+        .call(() ->
+            EventStore.over(bank.log, Bank.EVENTS)
+                .append("a", ExpectedRevision.ANY, List.of(new Bank.Deposited("a", 5, 1))));
+    try (var running =
+            Projector.of(bank.log, Bank.EVENTS, database).inline(SqlProjection.parse(text));
+        Connection db = database.getConnection()) {
+      assertThat(running.await(0, Await.TIMEOUT)).isTrue();
+      assertThat(Database.query(db, "SELECT * FROM keys", row -> row.getString(1)))
+          .containsExactly("u74u7");
+    }
+    assertThatThrownBy(() -> SqlProjection.parse(text.replace("x-user-id ", "attempt-1 ")))
+        .hasMessageStartingWith(":$metadata.attempt-1 could be a metadata key or a subtraction");
   }
 
   @Test

@@ -24,6 +24,9 @@ public final class CallThrottle {
 
   private static final int MAX_CAUSES = 16;
 
+  /** PostgreSQL's SQLSTATE for a limit on the connections of a server, a database or a role. */
+  private static final String TOO_MANY_CONNECTIONS = "53300";
+
   /**
    * The core enforces the full concurrency. A gate would also count the calls that have timed out.
    */
@@ -78,11 +81,13 @@ public final class CallThrottle {
   }
 
   /**
-   * Drivers use the same class for other errors. In an outage, HikariCP's exception has a cause.
+   * Drivers use the same class for other errors. HikariCP's exception has a cause if the database
+   * has refused a connection, which is an outage unless the database has reached its connection
+   * limit.
    */
   private static boolean isExhaustion(Throwable thrown) {
-    return thrown instanceof SQLTransientConnectionException
-        && thrown.getCause() == null
+    return thrown instanceof SQLTransientConnectionException timeout
+        && (timeout.getCause() == null || TOO_MANY_CONNECTIONS.equals(timeout.getSQLState()))
         && Stream.of(thrown.getStackTrace())
             .limit(1)
             .anyMatch(frame -> frame.getClassName().startsWith("com.zaxxer.hikari."));

@@ -34,6 +34,9 @@ public sealed interface Notice extends WorkerEffect {
   /** The calls that have run for longer than the lease have changed. */
   record Hanging(List<Activity> calls) implements Notice {}
 
+  /** {@link Settings#MAX_STUCK} keys are stuck, so new events wait. */
+  record Paused() implements Notice {}
+
   /** The worker passes over events of types that another definition follows. */
   record PassingOver(List<String> types) implements Notice {}
 

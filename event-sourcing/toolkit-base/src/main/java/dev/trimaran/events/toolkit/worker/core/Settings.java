@@ -1,5 +1,6 @@
 package dev.trimaran.events.toolkit.worker.core;
 
+import dev.trimaran.events.toolkit.log.Timeouts;
 import java.util.List;
 import java.util.function.IntToLongFunction;
 
@@ -72,6 +73,11 @@ public record Settings(
 
   boolean hasDeadlines() {
     return mode == Mode.SERIAL;
+  }
+
+  /** A call hangs once it has exceeded the lease, and also any call timeout. */
+  long hangMs() {
+    return callTimeoutMs >= Timeouts.MAX.toMillis() ? leaseMs : Math.max(leaseMs, callTimeoutMs);
   }
 
   long renewalMs() {

@@ -39,6 +39,7 @@ final class Tenure {
   private Optional<LeaseAction.HandOver> handOver = Optional.empty();
   private boolean hasLease;
   private boolean wantsCall;
+  private boolean wasPaused;
 
   Tenure(Step step) {
     this.step = step;
@@ -129,6 +130,7 @@ final class Tenure {
       }
       return;
     }
+    reportPause();
     holds.drive(abandoned);
     if (holds.isProbing()) {
       return;
@@ -143,6 +145,14 @@ final class Tenure {
       cursor.drive();
       cursor.check();
     }
+  }
+
+  private void reportPause() {
+    boolean isPaused = backlogs.isFull();
+    if (isPaused && !wasPaused) {
+      step.effects.add(new Notice.Paused());
+    }
+    wasPaused = isPaused;
   }
 
   private boolean isCatchingUp() {

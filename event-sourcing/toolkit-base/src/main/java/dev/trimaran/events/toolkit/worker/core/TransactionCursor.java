@@ -8,12 +8,18 @@ final class TransactionCursor extends Cursor {
   /** How many positions without an event are passed before the checkpoint is committed anyway. */
   private static final long MAX_UNCOMMITTED = 1_000;
 
+  /** Other instances wait for the stored position, also while only other events keep arriving. */
+  private static final long MAX_UNCOMMITTED_MS = 250;
+
   /** The position that the database has. */
   private long committed;
+
+  private long committedMs;
 
   TransactionCursor(Step step, Tenure tenure, int partition, Coverage coverage) {
     super(step, tenure, partition, coverage, List.of());
     committed = coverage.readFrom();
+    committedMs = step.nowMs;
   }
 
   @Override
@@ -21,7 +27,8 @@ final class TransactionCursor extends Cursor {
     if (!lane.isReady()) {
       return;
     }
-    long maxUncommitted = isIdle() ? 1 : MAX_UNCOMMITTED;
+    boolean isDue = isIdle() || step.nowMs - committedMs >= MAX_UNCOMMITTED_MS;
+    long maxUncommitted = isDue ? 1 : MAX_UNCOMMITTED;
     if (hasItems() || next() - committed >= maxUncommitted) {
       lane.start(new Task.Commit(partition, remainingItems(), next()));
     } else {
@@ -37,6 +44,7 @@ final class TransactionCursor extends Cursor {
       tenure.events += count;
       pass(count);
       committed = coverage().readFrom();
+      committedMs = step.nowMs;
     }
   }
 }

@@ -89,7 +89,7 @@ public final class WorkerCore {
     for (Activity call : passed.running()) {
       if (step.nowMs - call.timedSinceMs() >= step.settings.callTimeoutMs()) {
         step.effects.add(new WorkerEffect.TimeOut(call));
-      } else if (step.nowMs - call.sinceMs() >= step.settings.leaseMs()) {
+      } else if (step.nowMs - call.sinceMs() >= step.settings.hangMs()) {
         overdue.add(
             new Activity(call.task(), call.key(), call.position(), call.sinceMs(), Settings.NEVER));
       }
@@ -398,7 +398,7 @@ public final class WorkerCore {
                 .findFirst());
   }
 
-  /** Returns the calls that have run for longer than the lease. */
+  /** Returns the calls that have run for longer than {@link Settings#hangMs}. */
   public List<Activity> hung() {
     return hung;
   }

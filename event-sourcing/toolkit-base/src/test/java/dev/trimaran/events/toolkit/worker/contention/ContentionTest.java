@@ -141,6 +141,21 @@ class ContentionTest {
   }
 
   @Test
+  void theThrottleTellsAConnectionLimitFromAnOutage() throws Exception {
+    List<Integer> limits = new ArrayList<>();
+    var throttle = new CallThrottle(2, () -> 0, limits::add);
+    StackTraceElement[] inPool = poolTimeout().getStackTrace();
+    for (String state : List.of("08001", "53300")) {
+      assertThat(limits).isEmpty();
+      var timeout =
+          new SQLTransientConnectionException("", state, new SQLException("refused", state));
+      timeout.setStackTrace(inPool);
+      fail(throttle, timeout);
+    }
+    assertThat(limits).containsExactly(1);
+  }
+
+  @Test
   void callsThatIgnoreTheirTimeoutDoNotFillTheThrottle() {
     var throttle = new CallThrottle(2, () -> 0, limit -> {});
     var begun = new AtomicLong();

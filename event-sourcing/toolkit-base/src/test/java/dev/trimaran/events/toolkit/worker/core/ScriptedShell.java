@@ -37,6 +37,10 @@ final class ScriptedShell {
   final WorkerCore core;
   long eventBytes = 100;
   long position;
+
+  /** Whether the worker follows none of the log's events. */
+  boolean ignoresEvents;
+
   private final Map<String, Running> running = new LinkedHashMap<>();
   private final List<Long> waits = new ArrayList<>();
   private @Nullable Checkpoint saved;
@@ -164,7 +168,12 @@ final class ScriptedShell {
               requests);
       case Task.Fetch fetch -> {
         int next = (int) Math.min(log.size(), fetch.from() + PAGE);
-        yield page(List.copyOf(log.subList((int) fetch.from(), next)), next);
+        yield page(
+            ignoresEvents ? List.of() : List.copyOf(log.subList((int) fetch.from(), next)), next);
+      }
+      case Task.Commit commit -> {
+        position = commit.next();
+        yield new Result.Committed(commit.items().size());
       }
       case Task.FetchBacklog fetch ->
           page(

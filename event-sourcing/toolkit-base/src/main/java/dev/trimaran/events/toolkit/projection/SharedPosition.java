@@ -1,0 +1,51 @@
+package dev.trimaran.events.toolkit.projection;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a projection's stored position for the threads that wait for it. One read runs at a time,
+ * on a thread of its own. Any number of callers therefore need one connection, and each can stop
+ * waiting while the database or the pool does not answer.
+ */
+final class SharedPosition {
+  private final LongSupplier source;
+  private CompletableFuture<Long> latest = CompletableFuture.completedFuture(-1L);
+
+  /** The read that has not begun, and so sees everything that was committed before a call. */
+  private @Nullable CompletableFuture<Long> queued;
+
+  SharedPosition(LongSupplier source) {
+    this.source = source;
+  }
+
+  /** Returns the position, or -1 if it is unknown after the timeout. */
+  long read(long timeoutNanos) throws InterruptedException {
+    try {
+      return next().get(timeoutNanos, TimeUnit.NANOSECONDS);
+    } catch (TimeoutException e) {
+      return -1;
+    } catch (ExecutionException e) {
+      throw new ProjectionException("cannot read the checkpoint: " + e.getCause(), e.getCause());
+    }
+  }
+
+  private synchronized CompletableFuture<Long> next() {
+    if (queued == null) {
+      latest = latest.handleAsync((unused, failure) -> begin(), Thread::startVirtualThread);
+      queued = latest;
+    }
+    return queued;
+  }
+
+  private long begin() {
+    synchronized (this) {
+      queued = null;
+    }
+    return source.getAsLong();
+  }
+}
