@@ -7,6 +7,7 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tests whether the current thread has enough stack for a command. An overflow under the {@link
@@ -16,6 +17,8 @@ import java.util.List;
  * compiled, HotSpot checks that its interpreter frame would fit, with one instruction per page. A
  * recursion of the same size would take longer than the command. The method is generated because
  * its source would need thousands of declarations.
+ *
+ * <p>Where no class can be defined, as in a native image, the event loop runs all commands.
  */
 public final class StackProbe {
 
@@ -28,19 +31,19 @@ public final class StackProbe {
    */
   private static final byte[] BODY = {0x04, 0x1a, 0x6c, (byte) 0xac};
 
-  private static final MethodHandle COMMAND_FRAME = define(32 << 10);
-  private static final MethodHandle HANDOFF_FRAME = define(16 << 10);
+  private static final @Nullable MethodHandle COMMAND_FRAME = define(32 << 10);
+  private static final @Nullable MethodHandle HANDOFF_FRAME = define(16 << 10);
 
   private StackProbe() {}
 
   /** Returns whether the current thread may take the lock. */
   static boolean hasRoom() {
-    return fits(COMMAND_FRAME);
+    return COMMAND_FRAME != null && fits(COMMAND_FRAME);
   }
 
   /** Throws if the stack could overflow while adding a task, which would block the event loop. */
   public static void checkRoomForHandoff() {
-    if (!fits(HANDOFF_FRAME)) {
+    if (HANDOFF_FRAME != null && !fits(HANDOFF_FRAME)) {
       throw new StackOverflowError("too little stack is left to call the cache");
     }
   }
@@ -53,14 +56,15 @@ public final class StackProbe {
     }
   }
 
-  private static MethodHandle define(int frameBytes) {
+  /** Returns null if the runtime rejects the class. */
+  static @Nullable MethodHandle define(int frameBytes) {
     try {
       MethodHandles.Lookup hidden =
           MethodHandles.lookup().defineHiddenClass(classFile(frameBytes / Long.BYTES), true);
       return hidden.findStatic(
           hidden.lookupClass(), "run", MethodType.methodType(int.class, int.class));
-    } catch (IOException | ReflectiveOperationException e) {
-      throw new IllegalStateException("cannot define the stack probe", e);
+    } catch (IOException | ReflectiveOperationException | RuntimeException | Error e) {
+      return null;
     }
   }
 
