@@ -420,6 +420,18 @@
         <artifactId>spring-boot-jdbc</artifactId>
         <version>${spring-boot.version}</version>
       </dependency>
+      <!-- Tests: read models that JPA maps. These are the versions in Spring Boot 4.1.0. -->
+      <dependency>
+        <groupId>org.springframework</groupId>
+        <artifactId>spring-orm</artifactId>
+        <version>7.0.8</version>
+      </dependency>
+      <!-- Tests: the JPA provider that validates those read models -->
+      <dependency>
+        <groupId>org.hibernate.orm</groupId>
+        <artifactId>hibernate-core</artifactId>
+        <version>7.4.1.Final</version>
+      </dependency>
       <!-- Pools the connections of the event log in PostgreSQL. This is the version in Spring Boot 4.1.0. -->
       <dependency>
         <groupId>com.zaxxer</groupId>
@@ -882,6 +894,7 @@
                   <include>src/main/module/*.java</include>
                   <include>examples/*/src/**/*.java</include>
                   <include>testing/samples/testcluster/src/**/*.java</include>
+                  <include>testing/samples/deployment/src/**/*.java</include>
                 </includes>
                 <googleJavaFormat>
                   <version>2.0.0</version>

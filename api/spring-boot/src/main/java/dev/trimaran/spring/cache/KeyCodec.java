@@ -66,7 +66,11 @@ final class KeyCodec implements Codec<Object> {
     return new String(bytes, UTF_8);
   }
 
-  private synchronized long number(Object key) {
-    return keyNumbers.computeIfAbsent(new Held(key, key.hashCode()), unused -> ++lastNumber);
+  private long number(Object key) {
+    // The application's hashCode may be slow, or may itself call a cached method.
+    var held = new Held(key, key.hashCode());
+    synchronized (keyNumbers) {
+      return keyNumbers.computeIfAbsent(held, unused -> ++lastNumber);
+    }
   }
 }

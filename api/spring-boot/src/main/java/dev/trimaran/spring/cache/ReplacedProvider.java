@@ -12,7 +12,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -69,7 +68,7 @@ record ReplacedProvider(String configuration, String type) {
     return !Set.of("simple", "caffeine", "redis").contains(type);
   }
 
-  private void report(boolean isDistributed) {
+  void report(boolean isDistributed) {
     if (!isDistributed && Set.of("redis", "hazelcast", "couchbase").contains(type)) {
       LOG.warn(
           "Trimaran's local cache replaces the cache provider {}, so instances do not share entries."
@@ -81,6 +80,12 @@ record ReplacedProvider(String configuration, String type) {
           "Trimaran's cache replaces the cache provider {}. Set spring.cache.type={} to keep the provider",
           type,
           type);
+    }
+    if (type.equals("redis")) {
+      LOG.warn(
+          "Trimaran's cache compares keys with equals, whereas the Redis provider compares their text."
+              + " The keys 7L and \"7\" are now different entries, so each eviction must use the same"
+              + " type of key as the method that it invalidates");
     }
   }
 
@@ -95,13 +100,7 @@ record ReplacedProvider(String configuration, String type) {
             .filter(
                 name -> configuration.equals(beans.getBeanDefinition(name).getFactoryBeanName()))
             .toList();
-    List<String> jpa =
-        Stream.of(
-                "jakarta.persistence.EntityManagerFactory",
-                "org.springframework.orm.jpa.AbstractEntityManagerFactoryBean")
-            .flatMap(factory -> BeanNames.ofType(beans, factory))
-            .map(BeanFactoryUtils::transformedBeanName)
-            .toList();
+    List<String> jpa = BeanNames.ofJpa(beans);
     for (String name : beans.getBeanDefinitionNames()) {
       BeanDefinition bean = beans.getBeanDefinition(name);
       String[] declared = bean.getDependsOn();

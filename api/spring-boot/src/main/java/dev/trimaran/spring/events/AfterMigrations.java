@@ -1,7 +1,9 @@
 package dev.trimaran.spring.events;
 
 import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
+import dev.trimaran.events.toolkit.projection.Projection;
 import dev.trimaran.events.toolkit.projection.Projector;
+import dev.trimaran.spring.lifecycle.BeanNames;
 import java.util.Arrays;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
@@ -12,7 +14,8 @@ import org.springframework.util.StringUtils;
  * Delays the creation of every {@link Projector} and {@link PostgresEventLog} bean until Flyway,
  * Liquibase and {@code schema.sql} have initialized the database. Flyway rejects a database that
  * has tables but no migration history, so these beans must not create their tables before the
- * migrations have run. A migration may also create the log's schema.
+ * migrations have run. A migration may also create the log's schema. JPA in turn waits for the
+ * {@link ReadModelSetup}.
  *
  * <p>This class has the same effect as {@code @DependsOnDatabaseInitialization}, but also covers
  * beans that the application defines. It relies on Spring Boot having already marked the beans that
@@ -27,20 +30,35 @@ final class AfterMigrations implements BeanFactoryPostProcessor {
 
   @Override
   public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
-    String[] initializers =
-        Arrays.stream(beans.getBeanDefinitionNames())
-            .filter(name -> beans.getBeanDefinition(name).hasAttribute(INITIALIZER))
-            .toArray(String[]::new);
-    delay(beans, Projector.class, initializers);
-    delay(beans, PostgresEventLog.class, initializers);
+    String[] initializers = initializers(beans);
+    delay(beans, beans.getBeanNamesForType(Projector.class, true, false), initializers);
+    delay(beans, beans.getBeanNamesForType(PostgresEventLog.class, true, false), initializers);
+    delay(beans, waitingJpa(beans), beans.getBeanNamesForType(ReadModelSetup.class, true, false));
+  }
+
+  static String[] initializers(ConfigurableListableBeanFactory beans) {
+    return Arrays.stream(beans.getBeanDefinitionNames())
+        .filter(name -> beans.getBeanDefinition(name).hasAttribute(INITIALIZER))
+        .toArray(String[]::new);
+  }
+
+  /**
+   * Returns the JPA beans that wait for the read models. With several projectors, it is not yet
+   * known in which database a projection will run.
+   */
+  static String[] waitingJpa(ConfigurableListableBeanFactory beans) {
+    boolean hasReadModels =
+        beans.getBeanNamesForType(Projection.class, true, false).length > 0
+            && beans.getBeanNamesForType(Projector.class, true, false).length == 1;
+    return hasReadModels ? BeanNames.ofJpa(beans).toArray(String[]::new) : new String[0];
   }
 
   private static void delay(
-      ConfigurableListableBeanFactory beans, Class<?> type, String[] initializers) {
-    for (String name : beans.getBeanNamesForType(type, true, false)) {
+      ConfigurableListableBeanFactory beans, String[] names, String[] dependencies) {
+    for (String name : names) {
       if (beans.containsBeanDefinition(name)) {
         BeanDefinition bean = beans.getBeanDefinition(name);
-        String[] all = StringUtils.concatenateStringArrays(bean.getDependsOn(), initializers);
+        String[] all = StringUtils.concatenateStringArrays(bean.getDependsOn(), dependencies);
         if (all != null) {
           bean.setDependsOn(all);
         }

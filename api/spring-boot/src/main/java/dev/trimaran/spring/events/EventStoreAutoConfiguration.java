@@ -17,6 +17,7 @@ import dev.trimaran.spring.selection.ClusterSelection;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Set;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
@@ -125,25 +126,77 @@ class EventStoreAutoConfiguration {
   }
 
   @Bean
+  @ConditionalOnMissingBean(Projector.class)
+  @ConditionalOnBean(EventStore.class)
+  @ConditionalOnSingleCandidate(DataSource.class)
+  ProjectionConnections trimaranProjectionConnections(
+      DataSource database, EventStoreProperties properties, ConfigurableListableBeanFactory beans) {
+    int size = properties.projections().poolSize();
+    if (size < 0) {
+      throw EventLogs.invalid(
+          "projections.pool-size",
+          size,
+          new IllegalArgumentException("the size must not be negative"));
+    }
+    return ProjectionConnections.of(
+        database, size, beans.getBeanNamesForType(Projection.class, true, false).length > 0);
+  }
+
+  @Bean
   @ConditionalOnMissingBean
   @ConditionalOnBean(EventStore.class)
   @ConditionalOnSingleCandidate(DataSource.class)
   Projector projector(
       EventStore store,
-      DataSource database,
-      ObjectProvider<Options> options,
+      ConfigurableListableBeanFactory beans,
+      ProjectionConnections connections,
       ObjectProvider<ProjectionListener> listeners) {
-    Projector projector =
-        Projector.of(
-            store.log(),
-            store.events(),
-            database,
-            options.getIfUnique(() -> Options.DEFAULT),
-            InstantSource.system());
+    Projector projector = newProjector(store.log(), store.events(), connections, beans);
     for (ProjectionListener listener : listeners.orderedStream().toList()) {
       projector = projector.reportingTo(listener);
     }
     return projector;
+  }
+
+  private static Projector newProjector(
+      EventLog log,
+      EventSerializer events,
+      ProjectionConnections connections,
+      ConfigurableListableBeanFactory beans) {
+    Options options = beans.getBeanProvider(Options.class).getIfUnique(() -> Options.DEFAULT);
+    return Projector.of(log, events, connections.source(), options, InstantSource.system());
+  }
+
+  @Bean
+  ReadModelSetup trimaranReadModelSetup(
+      ConfigurableListableBeanFactory beans, EventStoreProperties properties) {
+    var setup = new ReadModelSetup(beans, properties);
+    if (AfterMigrations.waitingJpa(beans).length > 0) {
+      setup.beforeJpa(() -> earlyProjector(beans));
+    }
+    return setup;
+  }
+
+  /** The default store and projector need the application's listeners, which may depend on JPA. */
+  private static Projector earlyProjector(ConfigurableListableBeanFactory beans) {
+    boolean hasDefaults =
+        Stream.of(EventStore.class, Projector.class)
+            .flatMap(type -> Stream.of(beans.getBeanNamesForType(type, true, false)))
+            .allMatch(name -> isDefault(beans, name));
+    return hasDefaults
+        ? newProjector(
+            beans.getBean(EventLog.class),
+            beans.getBean(EventSerializer.class),
+            beans.getBean(ProjectionConnections.class),
+            beans)
+        : beans.getBean(Projector.class);
+  }
+
+  private static boolean isDefault(ConfigurableListableBeanFactory beans, String name) {
+    return beans.containsBeanDefinition(name)
+        && EventStoreAutoConfiguration.class
+            .getName()
+            .equals(beans.getBeanDefinition(name).getFactoryBeanName());
   }
 
   @Bean
@@ -183,8 +236,9 @@ class EventStoreAutoConfiguration {
   RunningProjections trimaranRunningProjections(
       ObjectProvider<Projector> projectors,
       ObjectProvider<Projection> projections,
+      ObjectProvider<ReadModelSetup> setup,
       EventStoreProperties properties) {
-    return new RunningProjections(projectors, projections, properties.autoStart());
+    return new RunningProjections(projectors, projections, setup, properties.autoStart());
   }
 
   @Bean

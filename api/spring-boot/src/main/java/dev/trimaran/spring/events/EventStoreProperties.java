@@ -37,6 +37,7 @@ import org.springframework.util.Assert;
  * @param autoStart Whether to start projections, process managers and event handlers automatically.
  * @param protectPools Whether to proxy connection pool beans, so that workers with a concurrency
  *     above 1 together borrow at most half of each pool.
+ * @param projections The read models.
  * @param postgresql The event log in PostgreSQL.
  */
 @ConfigurationProperties(prefix = "trimaran.events", ignoreUnknownFields = false)
@@ -56,6 +57,7 @@ record EventStoreProperties(
     @DefaultValue("false") boolean inMemory,
     @DefaultValue("true") boolean autoStart,
     @DefaultValue("true") boolean protectPools,
+    @DefaultValue Projections projections,
     @DefaultValue Postgresql postgresql) {
 
   /**
@@ -65,6 +67,18 @@ record EventStoreProperties(
    *     Enables TLS.
    */
   record Ssl(@Nullable String bundle) {}
+
+  /**
+   * Properties for the read models.
+   *
+   * @param rebuildOnStart Whether to rebuild a projection during the start if its version is higher
+   *     than the version of its tables. One instance rebuilds, and the others wait for it.
+   * @param poolSize Maximum number of connections in the projections' own HikariCP pool, which has
+   *     the other settings of the application's pool. With 0, projections use the application's
+   *     DataSource.
+   */
+  record Projections(
+      @DefaultValue("false") boolean rebuildOnStart, @DefaultValue("5") int poolSize) {}
 
   /**
    * Properties for the event log in PostgreSQL.

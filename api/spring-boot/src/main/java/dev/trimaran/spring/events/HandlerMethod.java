@@ -93,8 +93,10 @@ record HandlerMethod(String beanName, Class<?> type, Method method, EventHandler
   }
 
   /** Creates no bean, so that a post-processor can call this method. */
-  static boolean anySetsConcurrency(ConfigurableListableBeanFactory beans) {
-    return find(beans, false).stream().anyMatch(each -> !each.annotation.concurrency().isEmpty());
+  static boolean anyMayBeParallel(ConfigurableListableBeanFactory beans) {
+    return find(beans, false).stream()
+        .map(each -> beans.resolveEmbeddedValue(each.annotation.concurrency()))
+        .anyMatch(concurrency -> concurrency != null && !concurrency.strip().matches("1?"));
   }
 
   private void checkSame(

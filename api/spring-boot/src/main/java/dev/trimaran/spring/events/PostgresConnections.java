@@ -1,7 +1,6 @@
 package dev.trimaran.spring.events;
 
 import com.zaxxer.hikari.HikariDataSource;
-import com.zaxxer.hikari.util.Credentials;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Objects;
@@ -69,23 +68,7 @@ record PostgresConnections(DataSource application, DataSource log, Runnable rele
     static PostgresConnections copy(DataSource application, int size, Duration timeout)
         throws SQLException {
       HikariDataSource original = application.unwrap(HikariDataSource.class);
-      var pool =
-          new HikariDataSource() {
-            /** The application can change its pool's password while it runs. */
-            @Override
-            public Credentials getCredentials() {
-              return original.getCredentials();
-            }
-          };
-      original.copyStateTo(pool);
-      String url = String.valueOf(pool.getJdbcUrl());
-      if (url.matches("jdbc:postgresql://[^/]*,.*") && !url.contains("targetServerType")) {
-        // Among several servers, the driver would also accept a standby.
-        pool.setJdbcUrl(url + (url.contains("?") ? "&" : "?") + "targetServerType=primary");
-      }
-      pool.setPoolName("trimaran-events");
-      pool.setMaximumPoolSize(size);
-      pool.setMinimumIdle(Math.min(2, size));
+      HikariDataSource pool = HikariPools.copy(original, "trimaran-events", size);
       pool.setConnectionTimeout(
           Math.clamp(timeout.toMillis(), MIN_TIMEOUT_MS, original.getConnectionTimeout()));
       pool.setAutoCommit(true);

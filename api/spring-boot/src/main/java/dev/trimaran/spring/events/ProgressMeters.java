@@ -5,6 +5,7 @@ import dev.trimaran.events.toolkit.process.ProcessListener;
 import dev.trimaran.events.toolkit.projection.ProjectionListener;
 import dev.trimaran.events.toolkit.status.HungCall;
 import dev.trimaran.events.toolkit.status.Lag;
+import dev.trimaran.events.toolkit.worker.core.Settings;
 import io.micrometer.core.instrument.Clock;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
@@ -73,7 +74,8 @@ final class ProgressMeters {
               .register(registry);
       hung =
           MultiGauge.builder(prefix + ".hung")
-              .description("Age of a call that has run for longer than the lease")
+              .description(
+                  "Age of a call that has run for longer than the lease and any call timeout")
               .baseUnit("seconds")
               .tags(tags)
               .register(registry);
@@ -99,10 +101,24 @@ final class ProgressMeters {
             .tags(tags)
             .register(registry);
       }
+      if (!kind.equals("projection")) {
+        Gauge.builder(prefix + ".paused", this, Meters::paused)
+            .description("1 if so many streams or processes are stuck that all others wait")
+            .tags(tags)
+            .register(registry);
+      }
       Gauge.builder(prefix + ".stuck", this, meters -> meters.stuck)
           .description("Number of streams or processes that are set aside after a failure")
           .tags(tags)
           .register(registry);
+    }
+
+    private double paused() {
+      double count = stuck;
+      if (Double.isNaN(count)) {
+        return Double.NaN;
+      }
+      return count >= Settings.MAX_STUCK ? 1 : 0;
     }
 
     private double read(Function<Measured, Double> value) {

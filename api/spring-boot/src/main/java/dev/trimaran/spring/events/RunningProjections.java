@@ -31,6 +31,7 @@ public final class RunningProjections implements SmartLifecycle {
 
   private final ObjectProvider<Projector> projectors;
   private final ObjectProvider<Projection> projections;
+  private final ObjectProvider<ReadModelSetup> setup;
   private final boolean autoStart;
   private final Runs<RunningProjection> runs = new Runs<>("projection", RunningProjection::close);
 
@@ -40,7 +41,9 @@ public final class RunningProjections implements SmartLifecycle {
   RunningProjections(
       ObjectProvider<Projector> projectors,
       ObjectProvider<Projection> projections,
+      ObjectProvider<ReadModelSetup> setup,
       boolean autoStart) {
+    this.setup = setup;
     this.projectors = projectors;
     this.projections = projections;
     this.autoStart = autoStart;
@@ -69,6 +72,7 @@ public final class RunningProjections implements SmartLifecycle {
     }
     toStart.forEach(projection -> managed.add(projection.name()));
     runs.start(toStart, Projection::name, projection -> projectors.getObject().async(projection));
+    setup.ifAvailable(ReadModelSetup::close);
   }
 
   private boolean shouldStart(Projection projection) {
@@ -95,8 +99,9 @@ public final class RunningProjections implements SmartLifecycle {
     return autoStart;
   }
 
+  /** A projection calls no client, and other beans can wait for it until they stop. */
   @Override
   public int getPhase() {
-    return Runs.PHASE;
+    return 0;
   }
 }

@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.springframework.context.SmartLifecycle;
 
 /**
  * The running projections, process workers or event handlers of an application context, by name.
@@ -22,10 +23,11 @@ import java.util.function.Function;
 final class Runs<R> {
 
   /**
-   * The lifecycle phase. Beans in this phase start before the web server accepts requests, and stop
-   * after the web server has stopped.
+   * The lifecycle phase of the workers that can call the application's clients, such as those of
+   * Redis or Kafka. It follows the phases of clients and executors, and precedes the web server's
+   * phase, which is 2,048 below the default. Beans stop in the reverse order.
    */
-  static final int PHASE = 0;
+  static final int PHASE = SmartLifecycle.DEFAULT_PHASE - 4096;
 
   private final String kind;
   private final Consumer<R> close;

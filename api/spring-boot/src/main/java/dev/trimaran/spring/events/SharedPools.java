@@ -4,31 +4,20 @@ import dev.trimaran.events.toolkit.process.HandlerBuilder;
 import dev.trimaran.events.toolkit.process.HandlerWorker;
 import dev.trimaran.events.toolkit.process.ProcessDefinition;
 import dev.trimaran.events.toolkit.process.ProcessWorker;
-import dev.trimaran.events.toolkit.worker.contention.Permit;
 import dev.trimaran.events.toolkit.worker.contention.PoolShare;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.Proxy;
-import java.sql.Connection;
-import java.util.Arrays;
-import java.util.Objects;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.aopalliance.intercept.MethodInterceptor;
-import org.aopalliance.intercept.MethodInvocation;
-import org.jspecify.annotations.Nullable;
-import org.springframework.aop.framework.AopConfigException;
-import org.springframework.aop.framework.ProxyFactory;
-import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.BeansException;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.core.NativeDetector;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.core.Ordered;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 
-/**
- * Limits parallel calls to a {@link PoolShare} of each connection pool bean. Transactions, {@code
- * JdbcTemplate} and JPA have only {@code getConnection} in common, so the pool gets a proxy, which
- * is a subclass of the pool's class.
- */
+/** Gives each connection pool a {@link PoolProxy} if a worker may make parallel calls. */
 record SharedPools(ConfigurableListableBeanFactory beans) implements BeanPostProcessor, Ordered {
   private static final System.Logger LOG = System.getLogger(SharedPools.class.getName());
 
@@ -40,81 +29,71 @@ record SharedPools(ConfigurableListableBeanFactory beans) implements BeanPostPro
 
   @Override
   public Object postProcessAfterInitialization(Object bean, String name) {
-    if (!(bean instanceof DataSource pool)
-        || !PoolShare.isPool(pool)
-        || !canProxy(pool)
-        || !mayRunParallelCalls()) {
-      return bean;
+    return bean instanceof DataSource source && mayRunParallelCalls()
+        ? protect(source, name)
+        : bean;
+  }
+
+  private DataSource protect(DataSource source, String name) {
+    DataSource target = DataSources.targetOf(source);
+    if (target != null) {
+      // Inside a lazy wrapper, a call counts only once it really borrows a connection.
+      ((DelegatingDataSource) source).setTargetDataSource(protect(target, name));
+      return source;
     }
-    var share = new PoolShare(pool);
-    var proxy = new ProxyFactory(pool);
-    proxy.setProxyTargetClass(true);
-    proxy.addAdvice(
-        (MethodInterceptor)
-            call ->
-                call.getMethod().getName().equals("getConnection")
-                    ? borrow(share, call)
-                    : call.proceed());
-    try {
-      return proxy.getProxy(beans.getBeanClassLoader());
-    } catch (AopConfigException e) {
+    DataSource pool = PoolShare.isPool(source) ? source : DataSources.hikariBehind(source);
+    if (DataSources.isUnpooled(source) || (pool != null && PoolProxy.isProxy(pool))) {
+      return source;
+    }
+    DataSource proxy = pool == null ? null : PoolProxy.create(source, beans.getBeanClassLoader());
+    if (proxy == null) {
       LOG.log(
-          System.Logger.Level.INFO,
-          "The pool "
+          System.Logger.Level.WARNING,
+          "The DataSource "
               + name
-              + " cannot be proxied, so keep the concurrency of the workers that use it below its size: "
-              + e.getMessage());
-      return bean;
+              + " cannot be protected from parallel workers. Keep the concurrency of the workers that"
+              + " use it below its pool's size, and set trimaran.events.protect-pools=false to confirm"
+              + " this.");
     }
+    return proxy == null ? source : proxy;
   }
 
-  /** A final method would run on the proxy, whose fields are empty. */
-  private static boolean canProxy(DataSource pool) {
-    return !NativeDetector.inNativeImage()
-        && Arrays.stream(pool.getClass().getMethods())
-            .noneMatch(method ->
-                Modifier.isFinal(method.getModifiers())
-                    && method.getDeclaringClass() != Object.class);
-  }
-
-  /** The concurrency of a worker's bean is unknown, because that bean may need the pool first. */
+  /** The concurrency of a worker's bean is unknown if that bean may need the pool first. */
   private boolean mayRunParallelCalls() {
-    return Stream.of(
-                HandlerBuilder.class,
-                HandlerWorker.class,
-                ProcessDefinition.class,
-                ProcessWorker.class)
+    return Stream.of(HandlerBuilder.class, HandlerWorker.class, ProcessWorker.class)
             .anyMatch(type -> beans.getBeanNamesForType(type, true, false).length > 0)
-        || HandlerMethod.anySetsConcurrency(beans);
+        || HandlerMethod.anyMayBeParallel(beans)
+        || Stream.of(beans.getBeanNamesForType(ProcessDefinition.class, true, false))
+            .anyMatch(this::mayBeParallel);
   }
 
-  private static @Nullable Object borrow(PoolShare share, MethodInvocation call) throws Throwable {
-    Permit permit = share.acquire();
-    if (permit.equals(Permit.NONE)) {
-      return call.proceed();
-    }
+  private boolean mayBeParallel(String process) {
     try {
-      return closing(permit, (Connection) Objects.requireNonNull(call.proceed()));
-    } catch (Throwable e) {
-      permit.close();
-      throw e;
+      return !(beans.containsSingleton(process) || needsNoBeans(process))
+          || beans.getBean(process, ProcessDefinition.class).concurrency() > 1;
+    } catch (BeansException e) {
+      return true; // Its method has called the method of a bean that needs the pool.
     }
   }
 
-  private static Object closing(Permit permit, Connection connection) {
-    return Proxy.newProxyInstance(
-        SharedPools.class.getClassLoader(),
-        new Class<?>[] {Connection.class},
-        (proxy, method, arguments) ->
-            switch (method.getName()) {
-              case "equals" -> proxy == arguments[0];
-              case "close" -> {
-                try (permit) {
-                  connection.close();
-                }
-                yield null;
-              }
-              default -> AopUtils.invokeJoinpointUsingReflection(connection, method, arguments);
-            });
+  /** Returns whether a bean's factory method can receive only properties. */
+  private boolean needsNoBeans(String name) {
+    Method factory =
+        beans.getMergedBeanDefinition(name) instanceof RootBeanDefinition bean
+            ? bean.getResolvedFactoryMethod()
+            : null;
+    if (factory == null) {
+      return false;
+    }
+    Class<?> owner = factory.getDeclaringClass();
+    boolean hasNoState =
+        owner.getSuperclass() == Object.class
+            && Stream.of(owner.getDeclaredConstructors())
+                .allMatch(each -> each.getParameterCount() == 0)
+            && Stream.of(owner.getDeclaredFields())
+                .allMatch(field -> Modifier.isStatic(field.getModifiers()));
+    return (hasNoState || Modifier.isStatic(factory.getModifiers()))
+        && Stream.of(factory.getParameters())
+            .allMatch(each -> each.isAnnotationPresent(Value.class));
   }
 }

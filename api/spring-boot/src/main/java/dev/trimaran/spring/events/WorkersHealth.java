@@ -3,7 +3,6 @@ package dev.trimaran.spring.events;
 import dev.trimaran.events.toolkit.process.HandlerWorker;
 import dev.trimaran.events.toolkit.process.ProcessWorker;
 import dev.trimaran.events.toolkit.projection.ProjectionException;
-import dev.trimaran.events.toolkit.projection.Projector;
 import dev.trimaran.events.toolkit.projection.RunningProjection;
 import dev.trimaran.events.toolkit.status.Lag;
 import dev.trimaran.events.toolkit.status.WorkerException;
@@ -16,8 +15,9 @@ import java.util.function.Supplier;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /**
- * Is down if a projection, a process manager or a handler has stopped or hangs. A stuck stream, a
- * lag or an outage appears only in the details, because restarting the application would not help.
+ * Is down if a worker has stopped or hangs, or if a projection waits for the rebuild that a start
+ * can perform. Anything else, such as a stuck stream, a superseded projection or an outage, appears
+ * only in the details, because restarting the application would not help.
  */
 record WorkersHealth(ConfigurableListableBeanFactory beans, LagDetails lagDetails)
     implements HealthCheck {
@@ -65,6 +65,6 @@ record WorkersHealth(ConfigurableListableBeanFactory beans, LagDetails lagDetail
 
   private static boolean needsRestart(Throwable cause) {
     return cause instanceof WorkerException
-        || (cause instanceof ProjectionException && Projector.isPermanent(cause));
+        || (cause instanceof ProjectionException failure && failure.needsRebuild());
   }
 }

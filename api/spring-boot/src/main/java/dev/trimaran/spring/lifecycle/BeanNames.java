@@ -1,6 +1,8 @@
 package dev.trimaran.spring.lifecycle;
 
+import java.util.List;
 import java.util.stream.Stream;
+import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.util.ClassUtils;
 
@@ -15,5 +17,16 @@ public final class BeanNames {
         ? Stream.of(
             beans.getBeanNamesForType(ClassUtils.resolveClassName(type, loader), true, false))
         : Stream.empty();
+  }
+
+  /** Returns the names of the bean definitions that start JPA. */
+  public static List<String> ofJpa(ConfigurableListableBeanFactory beans) {
+    return Stream.of(
+            "jakarta.persistence.EntityManagerFactory",
+            "org.springframework.orm.jpa.AbstractEntityManagerFactoryBean")
+        .flatMap(factory -> ofType(beans, factory))
+        .map(BeanFactoryUtils::transformedBeanName)
+        .distinct()
+        .toList();
   }
 }

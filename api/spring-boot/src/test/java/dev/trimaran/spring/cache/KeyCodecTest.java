@@ -3,6 +3,7 @@ package dev.trimaran.spring.cache;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.testsupport.Await;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -106,5 +108,32 @@ class KeyCodecTest {
     assertThat(texts).hasSize(KeyCodec.MAX_NUMBERED_KEYS + 1);
     assertThat(texts.add(text(new Point(0, 0)))).isTrue();
     assertThat(texts.add(text(new Point(KeyCodec.MAX_NUMBERED_KEYS, 0)))).isFalse();
+  }
+
+  @Test
+  void aSlowHashCodeDoesNotDelayOtherKeys() {
+    var entered = new CompletableFuture<Boolean>();
+    var released = new CompletableFuture<Boolean>();
+    Object slow =
+        new Object() {
+          @Override
+          public boolean equals(Object other) {
+            return this == other;
+          }
+
+          @Override
+          public int hashCode() {
+            entered.complete(true);
+            return released.join().hashCode();
+          }
+        };
+    Thread.ofPlatform().daemon().start(() -> codec.textOf(slow));
+    entered.join();
+    try {
+      assertThat(CompletableFuture.supplyAsync(() -> codec.textOf(new Point(1, 2))))
+          .succeedsWithin(Await.TIMEOUT);
+    } finally {
+      released.complete(true);
+    }
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.client.Trimaran;
 import dev.trimaran.io.loopback.FreePorts;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,5 +41,13 @@ class ReplacedProviderTest {
                 .getBean(CacheManager.class)
                 .isInstanceOf(manager));
     assertThat(output).contains("the bean rates; any expiry of the cache provider generic");
+  }
+
+  @Test
+  void warnsThatRedisComparesKeysDifferently(CapturedOutput output) {
+    new ReplacedProvider("", "caffeine").report(true);
+    assertThat(output).doesNotContain("compares keys");
+    new ReplacedProvider("", "redis").report(true);
+    assertThat(output).contains("compares keys with equals");
   }
 }

@@ -139,8 +139,11 @@ class RunningBeansTest {
 
           assertThat(Await.value("the failure", broken::failure))
               .hasMessageContaining("has stopped");
-          assertThat(new WorkersHealth(context.getBeanFactory()).run().status())
-              .isEqualTo(HealthCheck.Status.DOWN);
+          HealthCheck.Result health = new WorkersHealth(context.getBeanFactory()).run();
+          assertThat(health.status())
+              .as("a restart would not help")
+              .isEqualTo(HealthCheck.Status.UP);
+          assertThat(health.toString()).contains("has stopped at an event");
         });
   }
 

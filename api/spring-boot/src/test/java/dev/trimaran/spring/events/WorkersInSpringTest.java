@@ -7,30 +7,40 @@ import dev.trimaran.events.toolkit.decider.Decider;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.process.Action;
+import dev.trimaran.events.toolkit.process.HandlerBuilder;
 import dev.trimaran.events.toolkit.process.Input;
 import dev.trimaran.events.toolkit.process.ProcessDefinition;
 import dev.trimaran.events.toolkit.process.WorkerAdmin;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.snapshot.SnapshotPolicy;
 import dev.trimaran.events.toolkit.snapshot.Snapshots;
+import dev.trimaran.events.toolkit.subscription.Backoff;
+import dev.trimaran.events.toolkit.worker.core.Settings;
 import dev.trimaran.spring.health.Boot4Indicator;
 import dev.trimaran.testsupport.Await;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.context.annotation.Bean;
 
 class WorkersInSpringTest {
   record Rung(int times) {}
 
+  @AutoClose private final LoggedMessages logged = new LoggedMessages();
   private final CompletableFuture<Boolean> answered = new CompletableFuture<>();
   private final ApplicationContextRunner runner =
       new ApplicationContextRunner()
@@ -155,5 +165,80 @@ class WorkersInSpringTest {
                 .isTrue();
           }
         });
+  }
+
+  static class BrokenBell {
+    @Bean
+    HandlerBuilder bell(EventStore store) {
+      return store
+          .handler("bell")
+          .retrying(new Backoff(Duration.ofHours(1), Duration.ofHours(1), 1))
+          .on(
+              Rung.class,
+              (rung, call) -> {
+                throw new IllegalStateException("broken");
+              });
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void aPausedHandlerShowsInADetailAMeterAndTheLogUntilItsInputsAreSkipped() {
+    runner
+        .withUserConfiguration(BrokenBell.class)
+        .run(context -> {
+          EventStore store = context.getBean(EventStore.class);
+          for (int door = 0; door < Settings.MAX_STUCK; door++) {
+            store.append("door-" + door, ExpectedRevision.ANY, List.of(new Rung(1)));
+          }
+          var paused = context.getBean(MeterRegistry.class).find("trimaran.handler.paused");
+          Await.asserted(() -> assertThat(health(context).toString()).contains("UP", "is paused"));
+          Await.until(
+              "the meter is 1", () -> paused.gauges().stream().anyMatch(g -> g.value() == 1));
+          Await.asserted(() -> assertThat(logged.containing("handler bell is paused")).hasSize(1));
+
+          assertThat(WorkerAdmin.handlers(store.log()).skipAll("bell")).hasSize(Settings.MAX_STUCK);
+          Await.until(
+              "the meter is 0", () -> paused.gauges().stream().allMatch(g -> g.value() == 0));
+          Await.asserted(() -> assertThat(health(context).toString()).contains("bell=running"));
+        });
+  }
+
+  @Test
+  void handlersAndProcessesRunOnlyWhileAClientDoes() {
+    List<SmartLifecycle> workers = new ArrayList<>();
+    List<Boolean> wereRunning = new ArrayList<>();
+    var isOpen = new AtomicBoolean();
+    var client =
+        new SmartLifecycle() {
+          @Override
+          public void start() {
+            isOpen.set(true);
+          }
+
+          @Override
+          public void stop() {
+            workers.forEach(worker -> wereRunning.add(worker.isRunning()));
+            isOpen.set(false);
+          }
+
+          @Override
+          public boolean isRunning() {
+            return isOpen.get();
+          }
+
+          /** The phase of Spring's executors. Spring Data Redis has phase 0. */
+          @Override
+          public int getPhase() {
+            return Integer.MAX_VALUE / 2;
+          }
+        };
+    runner
+        .withBean("client", SmartLifecycle.class, () -> client)
+        .run(context -> {
+          workers.add(context.getBean(RunningHandlers.class));
+          workers.add(context.getBean(RunningProcesses.class));
+        });
+    assertThat(wereRunning).containsExactly(false, false);
   }
 }
