@@ -15,5 +15,6 @@
     <module>catalog</module>
     <module>state-machine</module>
     <module>spring-boot</module>
+    <module>shop</module>
   </modules>
 </project>

@@ -13,7 +13,6 @@ dependencies {
     implementation("org.springframework.boot:spring-boot-starter-cache")
     implementation("org.springframework.boot:spring-boot-starter-flyway")
     implementation("org.springframework.boot:spring-boot-starter-jdbc")
-    implementation("org.springframework.boot:spring-boot-starter-webmvc")
     implementation("com.h2database:h2")
     implementation("dev.trimaran:trimaran-spring-boot-starter")
     implementation("dev.trimaran:trimaran-event-sourcing-embedded")

@@ -1,6 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The shop of docs/spring.md, and an application with the other libraries. Spring Boot manages their
-     dependencies; .ci/check-applications builds and runs both. -->
+<!-- An application with several libraries, whose dependencies Spring Boot manages. .ci/check-applications runs it. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.trimaran</groupId>
@@ -39,10 +38,6 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-actuator</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-webmvc</artifactId>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
@@ -110,7 +105,7 @@
         <artifactId>spring-boot-maven-plugin</artifactId>
         <version>${spring-boot.version}</version>
         <configuration>
-          <mainClass>dev.trimaran.shop.Shop</mainClass>
+          <mainClass>dev.trimaran.application.Application</mainClass>
         </configuration>
         <executions>
           <execution>

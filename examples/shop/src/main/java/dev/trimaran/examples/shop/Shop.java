@@ -1,4 +1,4 @@
-package dev.trimaran.shop;
+package dev.trimaran.examples.shop;
 
 import dev.trimaran.events.toolkit.decider.Decider;
 import dev.trimaran.events.toolkit.process.Action;
@@ -6,17 +6,17 @@ import dev.trimaran.events.toolkit.process.Input;
 import dev.trimaran.events.toolkit.process.ProcessDefinition;
 import dev.trimaran.events.toolkit.projection.Projection;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
+import dev.trimaran.events.toolkit.snapshot.SnapshotPolicy;
+import dev.trimaran.events.toolkit.snapshot.Snapshots;
 import java.time.Duration;
 import java.util.List;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
-import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.annotation.Bean;
 
-/** Declares the events, a read model and a process. The starter runs them. */
+/** Declares the events, a read model and a process manager. The starter runs them. */
 @SpringBootApplication
-@EnableCaching
 public class Shop {
 
   public static void main(String[] args) {
@@ -25,25 +25,36 @@ public class Shop {
 
   @Bean
   JsonEvents events() {
-    return JsonEvents.of(Order.Event.class);
+    return JsonEvents.of(Order.Event.class, Customer.Registered.class);
+  }
+
+  @Bean
+  Snapshots snapshots(@Value("${shop.snapshot-every}") int events) {
+    return Snapshots.of(Order.class, SnapshotPolicy.everyEvents(events));
   }
 
   @Bean
   Projection orders() {
     return Projection.named("orders")
-        .schema("CREATE TABLE {orders} (id VARCHAR PRIMARY KEY, cents INT, status VARCHAR)")
+        .schema(
+            "CREATE TABLE {orders} (id VARCHAR PRIMARY KEY, customer VARCHAR, cents BIGINT, status VARCHAR)",
+            "CREATE INDEX {orders}_customer ON {orders} (customer)")
         .on(
             Order.Placed.class,
-            (event, db) ->
-                db.update(
-                    "INSERT INTO {orders} VALUES (?, ?, 'PLACED')", event.order(), event.cents()))
+            (e, db) ->
+                db.update("INSERT INTO {orders} VALUES (?, ?, 0, 'OPEN')", e.order(), e.customer()))
         .on(
-            Order.Event.class,
-            (event, db) ->
+            Order.ItemAdded.class,
+            (e, db) ->
                 db.update(
-                    "UPDATE {orders} SET status = ? WHERE id = ?",
-                    Order.statusAfter(event),
-                    event.order()));
+                    "UPDATE {orders} SET cents = cents + ? WHERE id = ?", e.cents(), e.order()))
+        .on(
+            Order.Paid.class,
+            (e, db) -> db.update("UPDATE {orders} SET status = 'PAID' WHERE id = ?", e.order()))
+        .on(
+            Order.Canceled.class,
+            (e, db) ->
+                db.update("UPDATE {orders} SET status = 'CANCELED' WHERE id = ?", e.order()));
   }
 
   /** Cancels an order that is not paid in time. */
@@ -53,13 +64,15 @@ public class Shop {
     Decider<Input<Order.Event>, Boolean, Action> stateless =
         Decider.of(true, (input, state) -> react(input, timeout), (state, action) -> state);
     return ProcessDefinition.of("payment", stateless)
-        .follows(Order.Event.class, Order.Event::order)
+        .follows(Order.Placed.class, Order.Placed::order)
+        .follows(Order.Paid.class, Order.Paid::order)
+        .follows(Order.Canceled.class, Order.Canceled::order)
         .commands(Order.Command.class, Order.DECIDER);
   }
 
   private static List<Action> react(Input<Order.Event> input, Duration timeout) {
     return switch (input) {
-      case Input.Happened(Order.Placed ignored) -> List.of(new Action.Remind("payment", timeout));
+      case Input.Happened(Order.Placed placed) -> List.of(new Action.Remind("payment", timeout));
       case Input.Expired(String id, var deadline) ->
           List.of(new Action.Send("order-" + id, new Order.Cancel(id)));
       default -> List.of(new Action.End());

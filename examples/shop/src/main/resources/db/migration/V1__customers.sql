@@ -1,0 +1,8 @@
+CREATE TABLE customers (
+  id VARCHAR PRIMARY KEY,
+  email VARCHAR NOT NULL UNIQUE,
+  points BIGINT NOT NULL,
+  version BIGINT NOT NULL
+);
+
+CREATE TABLE rewarded_orders (id VARCHAR PRIMARY KEY);
