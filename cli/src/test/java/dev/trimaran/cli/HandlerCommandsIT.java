@@ -72,6 +72,7 @@ class HandlerCommandsIT {
     Invocation.of("proj run --once " + file + target);
     assertThat(Invocation.of("proj skip seen --all --yes" + target).success())
         .contains("skip the failed input of every stuck stream (1)");
+    Invocation.of("proj skip --all --yes " + file + target).success();
     Invocation.of("proj run --once " + file + target).success();
   }
 

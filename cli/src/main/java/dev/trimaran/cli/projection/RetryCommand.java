@@ -6,9 +6,9 @@ import dev.trimaran.cli.stream.EventOptions;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.process.Stuck;
+import dev.trimaran.events.toolkit.process.WorkerStatus;
 import dev.trimaran.events.toolkit.projection.Projection;
 import java.nio.file.Files;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -70,11 +70,7 @@ abstract class RetryCommand extends ConsoleCommand {
     @Parameters(index = "1", arity = "0..1", paramLabel = "STREAM", description = STREAM)
     @Nullable String stream;
 
-    @Option(
-        names = "--all",
-        description =
-            "Skip the failed event of every quarantined stream. The requests are stored in the"
-                + " database, and the projection executes them when it runs.")
+    @Option(names = "--all", description = "Skip the failed event of every quarantined stream.")
     boolean all;
 
     @Mixin private final Confirmation confirmation = new Confirmation();
@@ -117,13 +113,23 @@ abstract class RetryCommand extends ConsoleCommand {
   }
 
   void skipAll(Confirmation confirmation) {
-    String name = isByName() ? projector.file.toString() : projector.projection(output()).name();
-    List<Stuck> skipped =
-        projector.database.admin(admin -> {
-          confirmation.require(console(), WorkerOutput.skipLoss(admin.status(name)));
-          return admin.skipAll(name);
-        });
-    WorkerOutput.printRequests(output(), name, "stream", skipped, true);
+    Projection projection = isByName() ? null : projector.projection(output());
+    String name = projection == null ? projector.file.toString() : projection.name();
+    WorkerStatus status = projector.database.admin(admin -> admin.status(name));
+    confirmation.require(console(), WorkerOutput.skipLoss(status));
+    if (projection == null) {
+      WorkerOutput.printRequests(
+          output(), name, "stream", projector.database.admin(admin -> admin.skipAll(name)), true);
+      return;
+    }
+    DatabaseOptions.translateErrors(() -> {
+      try (EventLog log = connection.connect().log()) {
+        status.stuck().forEach(each -> projector.projector(log).skip(projection, each.key()));
+        return true;
+      }
+    });
+    output().result(Map.of("skipped", status.stuck().size()), "OK");
+    output().note(ORDER);
   }
 
   void release(String stream, boolean skip) {

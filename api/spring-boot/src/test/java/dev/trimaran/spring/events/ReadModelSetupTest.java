@@ -115,7 +115,8 @@ class ReadModelSetupTest {
   }
 
   private List<String> ids(String table) {
-    return new JdbcTemplate(database).queryForList("SELECT id FROM " + table, String.class);
+    return new JdbcTemplate(database)
+        .query("SELECT id FROM " + table, (row, n) -> row.getString(1));
   }
 
   private static HealthCheck.Result health(ConfigurableApplicationContext context) {

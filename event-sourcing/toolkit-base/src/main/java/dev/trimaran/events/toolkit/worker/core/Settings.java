@@ -1,6 +1,5 @@
 package dev.trimaran.events.toolkit.worker.core;
 
-import dev.trimaran.events.toolkit.log.Timeouts;
 import java.util.List;
 import java.util.function.IntToLongFunction;
 
@@ -25,6 +24,9 @@ public record Settings(
 
   /** A time or delay that is never reached. */
   public static final long NEVER = Long.MAX_VALUE;
+
+  /** A call timeout of at least a year, such as the default, counts as none. */
+  private static final long NO_CALL_TIMEOUT_MS = 365L * 24 * 60 * 60 * 1_000;
 
   /** With this many backlogs, the failures probably share a cause, so new events wait. */
   public static final int MAX_STUCK = 1_000;
@@ -77,7 +79,7 @@ public record Settings(
 
   /** A call hangs once it has exceeded the lease, and also any call timeout. */
   long hangMs() {
-    return callTimeoutMs >= Timeouts.MAX.toMillis() ? leaseMs : Math.max(leaseMs, callTimeoutMs);
+    return callTimeoutMs >= NO_CALL_TIMEOUT_MS ? leaseMs : Math.max(leaseMs, callTimeoutMs);
   }
 
   long renewalMs() {
