@@ -72,9 +72,9 @@
          The plugin would replace any slash or backslash in it. -->
     <javadoc.sources>none</javadoc.sources>
     <javadoc.fonts/>
-    <netty.version>4.2.18.Final</netty.version>
-    <grpc.version>1.83.0</grpc.version>
-    <protobuf.version>4.36.2</protobuf.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <grpc.version>1.86.0</grpc.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <!-- Applications supply their own protobuf runtime. Code from this protoc works with 3.25 and 4, as gRPC's does. -->
     <protoc.version>3.25.9</protoc.version>
     <commonmark.version>0.33.0</commonmark.version>
@@ -215,35 +215,35 @@
       <dependency>
         <groupId>tools.jackson.core</groupId>
         <artifactId>jackson-databind</artifactId>
-        <version>3.1.8</version>
+        <version>3.1.10</version>
       </dependency>
       <!-- Tests of Kotlin classes in maps -->
       <dependency>
         <groupId>tools.jackson.module</groupId>
         <artifactId>jackson-module-kotlin</artifactId>
-        <version>3.1.8</version>
+        <version>3.1.10</version>
       </dependency>
       <!-- Configuration files -->
       <dependency>
         <groupId>tools.jackson.dataformat</groupId>
         <artifactId>jackson-dataformat-toml</artifactId>
-        <version>3.1.8</version>
+        <version>3.1.10</version>
       </dependency>
       <!-- Prometheus metrics at /metrics -->
       <dependency>
         <groupId>io.prometheus</groupId>
         <artifactId>prometheus-metrics-core</artifactId>
-        <version>1.8.0</version>
+        <version>1.10.0</version>
       </dependency>
       <dependency>
         <groupId>io.prometheus</groupId>
         <artifactId>prometheus-metrics-exposition-textformats</artifactId>
-        <version>1.8.0</version>
+        <version>1.10.0</version>
       </dependency>
       <dependency>
         <groupId>io.prometheus</groupId>
         <artifactId>prometheus-metrics-instrumentation-jvm</artifactId>
-        <version>1.8.0</version>
+        <version>1.10.0</version>
       </dependency>
       <!-- Latency histograms in benchmarks and chaos tests -->
       <dependency>
@@ -255,19 +255,19 @@
       <dependency>
         <groupId>com.google.re2j</groupId>
         <artifactId>re2j</artifactId>
-        <version>1.8</version>
+        <version>1.9</version>
       </dependency>
       <!-- Read models, tests, and the PostgreSQL baseline in the event store's benchmarks -->
       <dependency>
         <groupId>org.postgresql</groupId>
         <artifactId>postgresql</artifactId>
-        <version>42.7.14</version>
+        <version>42.7.15</version>
       </dependency>
       <!-- Read models and tests -->
       <dependency>
         <groupId>org.xerial</groupId>
         <artifactId>sqlite-jdbc</artifactId>
-        <version>3.54.1.0</version>
+        <version>3.55.0.0</version>
       </dependency>
       <!-- Read models and tests -->
       <dependency>
@@ -338,7 +338,7 @@
       <dependency>
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-classic</artifactId>
-        <version>1.6.6</version>
+        <version>1.6.10</version>
       </dependency>
       <!-- Tests: etcd's Java client -->
       <dependency>

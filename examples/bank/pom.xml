@@ -21,14 +21,14 @@
     <dependency>
       <groupId>org.xerial</groupId>
       <artifactId>sqlite-jdbc</artifactId>
-      <version>3.54.1.0</version>
+      <version>3.55.0.0</version>
       <scope>runtime</scope>
     </dependency>
     <!-- The JDBC driver for PostgreSQL -->
     <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
-      <version>42.7.14</version>
+      <version>42.7.15</version>
       <scope>runtime</scope>
     </dependency>
     <!-- The connection pool for PostgreSQL -->
