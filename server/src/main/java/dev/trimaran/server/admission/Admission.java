@@ -1,14 +1,15 @@
 package dev.trimaran.server.admission;
 
 import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.base.memory.MemoryGuard;
 import dev.trimaran.base.memory.MemoryPool;
+import dev.trimaran.base.memory.Policy.Part;
 import dev.trimaran.base.memory.Purpose;
 import io.netty.channel.Channel;
-import io.netty.util.concurrent.EventExecutor;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,8 +36,9 @@ public final class Admission {
   private static final Logger LOG = LoggerFactory.getLogger(Admission.class);
 
   final MemoryAccount memory;
-  final MemoryQueue buffers;
-  final MemoryQueue heap;
+  final MemoryGuard guard;
+  final MessagePool buffers;
+  final MessagePool heap;
 
   private final int maxConnections;
   private final MemoryPool pool;
@@ -45,9 +47,9 @@ public final class Admission {
   // Guarded by this. Both sets are ordered from the oldest connection to the newest.
   private final SequencedSet<ClientConnection> clients = new LinkedHashSet<>();
   private final SequencedSet<ClientConnection> probes = new LinkedHashSet<>();
-  private boolean isSheddingScheduled;
   private long rejected;
   private long lastWarningNanos = System.nanoTime() - WARN_AGAIN_NANOS;
+  private long lastEvictionNanos = lastWarningNanos;
 
   public Admission(MemoryAccount memory) {
     this(memory, Integer.MAX_VALUE);
@@ -57,10 +59,23 @@ public final class Admission {
   public Admission(MemoryAccount memory, int maxConnections) {
     this.memory = memory;
     this.maxConnections = maxConnections;
+    guard = guardOf(memory);
     pool = memory.pool(Purpose.CONNECTIONS);
-    buffers = new MemoryQueue(memory, Purpose.RECEIVE_BUFFERS);
-    heap = new MemoryQueue(memory, Purpose.REQUESTS);
+    buffers = new MessagePool(memory, Purpose.RECEIVE_BUFFERS);
+    heap = new MessagePool(memory, Purpose.REQUESTS);
     transportPools = List.of(buffers.pool, heap.pool, memory.pool(Purpose.SEND_BUFFERS));
+  }
+
+  /**
+   * Returns an account's guard, which uses the system's clock unless a role has supplied another.
+   */
+  public static MemoryGuard guardOf(MemoryAccount memory) {
+    return memory.guard(
+        System::nanoTime,
+        (delay, task) ->
+            CompletableFuture.delayedExecutor(
+                    delay.toNanos(), TimeUnit.NANOSECONDS, Thread::startVirtualThread)
+                .execute(task));
   }
 
   /**
@@ -75,10 +90,9 @@ public final class Admission {
     }
     int bytes = hasTls ? CONNECTION_BYTES + TLS_BYTES : CONNECTION_BYTES;
     boolean isClient = hasFewClients() || (hasRoom(bytes) && FileLimit.INSTANCE.tryAcquire());
-    var connection = new ClientConnection(this, channel, !isClient);
+    var connection = new ClientConnection(this, channel, !isClient, bytes);
     if (isClient) {
       clients.add(connection);
-      scheduleShedding(channel.eventLoop());
     } else {
       reportRejection();
       makeRoomForProbe();
@@ -114,21 +128,15 @@ public final class Admission {
   }
 
   private boolean hasRoom(int bytes) {
-    long limit = memory.limitBytes(Purpose.Kind.WORK);
     boolean isCrowded = clients.size() >= memory.plan().heapBytes() / HEAP_BYTES_PER_CONNECTION;
-    if (pool.usedBytes() + bytes > (isCrowded ? limit / 2 : maxConnectionBytes())
+    long maxBytes = memory.keptBytes(isCrowded ? Purpose.REQUESTS : Purpose.CONNECTIONS);
+    if (pool.usedBytes() + bytes > maxBytes
         || (hasManyCalls() && heap.pool.availableEssentialBytes() < 3 * halfReserveBytes())
-        || !pool.tryReserve(bytes)) {
+        || !pool.fits(bytes)) {
+      pool.countDenial();
       return false;
     }
-    pool.release(bytes); // The caller counts connections of all kinds in the same way.
     return true;
-  }
-
-  /** Connections leave half of the planned work share to their own requests and to other roles. */
-  private long maxConnectionBytes() {
-    long limit = memory.limitBytes(Purpose.Kind.WORK);
-    return Math.max(limit / 2, limit - memory.plan().workBytes() / 2);
   }
 
   /**
@@ -141,14 +149,14 @@ public final class Admission {
 
   /** Returns whether requests use so little that even their guaranteed minimum has room. */
   boolean isQuiet() {
-    return heap.pool.usedBytes() < memory.plan().workBytes() / 64;
+    return heap.pool.usedBytes() < Part.QUIET.of(memory.plan().workBytes());
   }
 
   /** Returns whether a reservation of this size leaves the node quiet, and needs no reserve. */
   boolean canSpare(long bytes) {
     long workBytes = memory.plan().workBytes();
-    return heap.pool.usedBytes() + bytes < workBytes / 64
-        && heap.pool.availableBytes() > workBytes / 4
+    return heap.pool.usedBytes() + bytes < Part.QUIET.of(workBytes)
+        && heap.pool.availableBytes() > Part.AMPLE.of(workBytes)
         && !heap.hasWaiters();
   }
 
@@ -157,72 +165,28 @@ public final class Admission {
    * connections leave half of it.
    */
   boolean hasManyCalls() {
-    return callBytes() > memory.plan().workBytes() / 8;
+    return callBytes() > Part.MANY_CALLS.of(memory.plan().workBytes());
   }
 
   /** The reserves for small and for essential reservations each have twice this size. */
   long halfReserveBytes() {
-    return memory.plan().workBytes() / 32;
+    return Part.HALF_RESERVE.of(memory.plan().workBytes());
   }
 
   boolean hasTooManyCalls() {
-    return callBytes() > memory.limitBytes(Purpose.Kind.WORK) / 2;
+    return callBytes() > memory.keptBytes(Purpose.REQUESTS);
   }
 
-  private void scheduleShedding(EventExecutor loop) {
-    if (!isSheddingScheduled && !clients.isEmpty()) {
-      isSheddingScheduled = true;
-      var unused = loop.schedule(() -> shed(loop), 1, TimeUnit.SECONDS);
+  synchronized void reportEviction() {
+    long now = System.nanoTime();
+    if (now - lastEvictionNanos >= WARN_AGAIN_NANOS) {
+      lastEvictionNanos = now;
+      LOG.warn("closing client connections: {}", pool.describeLimit());
     }
-  }
-
-  /**
-   * Closes connections after stored data has taken back the memory that they and their calls
-   * borrowed. The connections with the most calls go first, and then the newest.
-   */
-  private synchronized void shed(EventExecutor loop) {
-    isSheddingScheduled = false;
-    long callExcess = hasTooManyCalls() ? heap.pool.excessBytes() : 0;
-    long connectionExcess = Math.min(pool.excessBytes(), pool.usedBytes() - maxConnectionBytes());
-    if (callExcess > 0 || connectionExcess > 0) {
-      record Holder(ClientConnection connection, long bytes) {}
-      List<Holder> holders =
-          clients.reversed().stream()
-              .map(each -> new Holder(each, each.callBytes()))
-              .sorted(Comparator.comparingLong(Holder::bytes).reversed())
-              .toList();
-      int closed = 0;
-      for (Holder holder : holders) {
-        if ((callExcess > 0 && holder.bytes > MemoryPool.SMALL_BYTES)
-            || (connectionExcess > 0 && holders.size() - closed > GUARANTEED_CONNECTIONS)) {
-          holder.connection.abort();
-          callExcess -= holder.bytes;
-          connectionExcess -= CONNECTION_BYTES;
-          closed++;
-        }
-      }
-      if (closed > 0) {
-        LOG.warn("closed {} client connections: {}", closed, pool.describeLimit());
-      }
-    }
-    scheduleShedding(loop);
-  }
-
-  /** Returns whether a request waits for memory, or no large request or reply would get any. */
-  boolean isShortOfMemory() {
-    return buffers.hasWaiters() || heap.hasWaiters() || isExhausted();
-  }
-
-  boolean isExhausted() {
-    return transportPools.stream().anyMatch(each -> each.availableBytes() == 0);
   }
 
   boolean hasExcess() {
     return transportPools.stream().anyMatch(each -> each.excessBytes() > 0);
-  }
-
-  long denials() {
-    return transportPools.stream().mapToLong(MemoryPool::denials).sum();
   }
 
   /** Returns a number that changes whenever a client sends or receives data. */
@@ -232,7 +196,6 @@ public final class Admission {
 
   private void reportRejection() {
     rejected++;
-    pool.countDenial();
     long now = System.nanoTime();
     if (now - lastWarningNanos >= WARN_AGAIN_NANOS) {
       lastWarningNanos = now;

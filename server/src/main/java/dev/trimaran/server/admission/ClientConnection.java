@@ -1,6 +1,9 @@
 package dev.trimaran.server.admission;
 
+import dev.trimaran.base.memory.Holder;
+import dev.trimaran.base.memory.MemoryGuard;
 import dev.trimaran.base.memory.MemoryPool;
+import dev.trimaran.base.memory.Policy;
 import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.base.memory.Reservation;
 import io.netty.buffer.ByteBuf;
@@ -14,6 +17,8 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,8 +45,7 @@ public final class ClientConnection extends ChannelDuplexHandler {
 
   private static final int LARGE_BACKLOG_BYTES = 256 << 10;
 
-  /** It exceeds the time for which a connection may pause to wait for memory. */
-  private static final int MAX_STALL_SECONDS = 6;
+  static final int MIN_PROGRESS_BYTES = 4 << 10;
 
   private static final Logger LOG = LoggerFactory.getLogger(ClientConnection.class);
 
@@ -52,7 +56,9 @@ public final class ClientConnection extends ChannelDuplexHandler {
   private final Reservation input;
   private final Reservation output;
   private final Reservation writes;
-  private final StallTimer stalls = new StallTimer(this, new Backlog());
+  private final Holder backlog = new Backlog();
+  private final Holder callLoan;
+  private final Holder ownLoan;
   private @Nullable ChannelHandlerContext context;
   private volatile int openCalls;
   private volatile long readBytes;
@@ -60,12 +66,15 @@ public final class ClientConnection extends ChannelDuplexHandler {
   private int unsentReplies;
   private long unsentBytes;
 
+  /** The number of messages that wait for memory, which is not the client's fault. */
+  private int waitingMessages;
+
   /** The part of {@link #unsentBytes} that no service counts. */
   private long smallUnsentBytes;
 
   private boolean isPaused;
 
-  ClientConnection(Admission admission, Channel channel, boolean isProbe) {
+  ClientConnection(Admission admission, Channel channel, boolean isProbe, int ownBytes) {
     this.admission = admission;
     this.channel = channel;
     this.isProbe = isProbe;
@@ -73,6 +82,8 @@ public final class ClientConnection extends ChannelDuplexHandler {
     writes = admission.heap.pool.newReservation();
     input = admission.buffers.pool.newReservation();
     output = admission.memory.pool(Purpose.SEND_BUFFERS).newReservation();
+    callLoan = new Loan(calls::bytes);
+    ownLoan = new Loan(() -> ownBytes);
   }
 
   /** Returns the handler of an open channel that has been admitted. */
@@ -100,16 +111,35 @@ public final class ClientConnection extends ChannelDuplexHandler {
     return channel.eventLoop();
   }
 
+  /**
+   * Runs a task on the event loop, unless the port has been closed, and this connection with it.
+   */
+  public void execute(Runnable task) {
+    try {
+      loop().execute(task);
+    } catch (RejectedExecutionException e) {
+      // Nothing is left to do.
+    }
+  }
+
+  public MemoryGuard guard() {
+    return admission.guard;
+  }
+
+  void countWaiting(int change) {
+    waitingMessages += change;
+  }
+
+  long unsentBytes() {
+    return unsentBytes;
+  }
+
   ByteBufAllocator allocator() {
     return channel.alloc();
   }
 
   int openCalls() {
     return openCalls;
-  }
-
-  long callBytes() {
-    return calls.bytes();
   }
 
   /** Returns whether the calls of all connections have used up their share of the heap. */
@@ -193,7 +223,7 @@ public final class ClientConnection extends ChannelDuplexHandler {
   public void inputChanged(int deltaBytes) {
     if (deltaBytes != 0) {
       input.set(input.bytes() + deltaBytes);
-      stalls.update();
+      guard().watch(backlog, Policy.Stall.CONNECTION);
     }
   }
 
@@ -208,7 +238,7 @@ public final class ClientConnection extends ChannelDuplexHandler {
     writes.set(
         roundDown(
             (long) unsentReplies * WRITE_BYTES + Math.min(unreportedBytes, LARGE_BACKLOG_BYTES)));
-    stalls.update();
+    guard().watch(backlog, Policy.Stall.CONNECTION);
   }
 
   private static long roundDown(long bytes) {
@@ -240,13 +270,19 @@ public final class ClientConnection extends ChannelDuplexHandler {
   }
 
   void release() {
-    stalls.stop();
+    guard().unwatch(backlog);
+    guard().removeBorrower(callLoan);
+    guard().removeBorrower(ownLoan);
     List.of(calls, input, output, writes).forEach(Reservation::close);
   }
 
   @Override
   public void handlerAdded(ChannelHandlerContext ctx) {
     context = ctx;
+    if (!isProbe && channel.isOpen()) {
+      guard().addBorrower(callLoan, Purpose.REQUESTS);
+      guard().addBorrower(ownLoan, Purpose.CONNECTIONS);
+    }
   }
 
   @Override
@@ -295,16 +331,33 @@ public final class ClientConnection extends ChannelDuplexHandler {
     ctx.fireChannelWritabilityChanged();
   }
 
-  private final class Backlog implements StallTimer.Holder {
-    private long usefulReadBytes;
+  /** The memory of this connection or of its calls, which stored data can take back. */
+  private final class Loan implements Holder {
+    private final LongSupplier bytes;
 
-    private long bytes() {
-      return input.bytes() + unsentBytes + writes.bytes();
+    Loan(LongSupplier bytes) {
+      this.bytes = bytes;
     }
 
     @Override
-    public boolean isHolding() {
-      return bytes() >= STEP_BYTES && channel.isActive();
+    public long heldBytes() {
+      return bytes.getAsLong();
+    }
+
+    @Override
+    public void evict() {
+      admission.reportEviction();
+      abort();
+    }
+  }
+
+  private final class Backlog implements Holder {
+    private long usefulReadBytes;
+
+    @Override
+    public long heldBytes() {
+      long bytes = (waitingMessages > 0 ? 0 : input.bytes()) + unsentBytes + writes.bytes();
+      return bytes >= STEP_BYTES && channel.isActive() ? bytes : 0;
     }
 
     /** Sending more requests is no progress for a client that does not read its replies. */
@@ -319,22 +372,17 @@ public final class ClientConnection extends ChannelDuplexHandler {
     /** A trickle of bytes must not keep a large reply for hours. */
     @Override
     public long minProgress() {
-      return Math.max(StallTimer.Holder.super.minProgress(), unsentBytes / 64);
+      return Math.max(MIN_PROGRESS_BYTES, unsentBytes / 64);
     }
 
     @Override
-    public void stalled(int seconds) {
-      boolean isInTheWay = bytes() >= LARGE_BACKLOG_BYTES || admission.isExhausted();
-      if ((seconds >= MAX_STALL_SECONDS && isInTheWay) || (seconds > 1 && admission.hasExcess())) {
-        LOG.info(
-            "closing the connection from {}: memory is short, and the client holds {} KiB but has"
-                + " made no progress for {} s",
-            channel.remoteAddress(),
-            bytes() >> 10,
-            seconds);
-        stalls.stop();
-        abort();
-      }
+    public void evict() {
+      LOG.info(
+          "closing the connection from {}: memory is short, and the client holds {} KiB but has"
+              + " stopped reading or sending",
+          channel.remoteAddress(),
+          heldBytes() >> 10);
+      abort();
     }
   }
 }

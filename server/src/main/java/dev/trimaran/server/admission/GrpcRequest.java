@@ -1,5 +1,7 @@
 package dev.trimaran.server.admission;
 
+import dev.trimaran.base.memory.Holder;
+import dev.trimaran.base.memory.Policy;
 import dev.trimaran.base.memory.Purpose;
 import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
@@ -10,6 +12,7 @@ import io.netty.buffer.UnpooledHeapByteBuf;
 import io.netty.handler.codec.http2.Http2Stream;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * has the last byte, so the last chunk is held back until the heap is reserved. Data that is held
  * back does not reopen the stream's flow-control window, which delays the client.
  */
-final class GrpcRequest implements IncomingMessage.Receiver, StallTimer.Holder {
+final class GrpcRequest implements IncomingMessage.Receiver, Holder {
 
   /** A compression flag (u8) and the length (u32). */
   private static final int PREFIX_BYTES = 5;
@@ -27,25 +30,22 @@ final class GrpcRequest implements IncomingMessage.Receiver, StallTimer.Holder {
 
   private static final int MIN_WIDE_WINDOW_BYTES = 1 << 20;
   private static final int MAX_RETRY_MS = 250;
-  private static final int MAX_STALL_SECONDS = 10;
 
   final Http2Stream stream;
 
   /** The sum of the client's window updates for the response. */
-  long grantedBytes;
+  volatile long grantedBytes;
 
   /** The heap that {@link #tryForwardTiny} has added to the call. */
   int tinyBytes;
 
-  @Nullable StallTimer responseStalls;
-
   private final Http2Admission transport;
   private final RequestType type;
   private final HeldInput held;
-  private final StallTimer stalls;
   private final ByteBuf prefix = Unpooled.wrappedBuffer(new byte[PREFIX_BYTES]).clear();
   private final AtomicInteger unparsed = new AtomicInteger();
-  private @Nullable IncomingMessage message;
+  private final AtomicLong unparsedBytes = new AtomicLong();
+  private volatile @Nullable IncomingMessage message;
   private int forwardedChunks;
   private long admittedBytes;
   private long retryMs;
@@ -68,14 +68,17 @@ final class GrpcRequest implements IncomingMessage.Receiver, StallTimer.Holder {
     this.stream = stream;
     this.type = type;
     held = new HeldInput(transport.connection());
-    stalls = new StallTimer(transport.connection(), this);
   }
 
-  /** Watches for a client that sends only headers. A node with few calls saves the timer. */
+  /** Watches for a client that sends only headers. A node with few calls saves the watch. */
   void awaitRequest() {
     if (transport.connection().admission.hasManyCalls()) {
-      stalls.update();
+      watch();
     }
+  }
+
+  private void watch() {
+    transport.connection().guard().watch(this, Policy.Stall.CALL);
   }
 
   void receive(ByteBuf data, boolean end) {
@@ -131,7 +134,7 @@ final class GrpcRequest implements IncomingMessage.Receiver, StallTimer.Holder {
         transport.forward(stream, Unpooled.EMPTY_BUFFER, true);
       }
     }
-    stalls.update();
+    watch();
   }
 
   private void consume(ByteBuf data) {
@@ -224,6 +227,7 @@ final class GrpcRequest implements IncomingMessage.Receiver, StallTimer.Holder {
     message = null;
     prefix.clear();
     unparsed.incrementAndGet();
+    unparsedBytes.addAndGet(current.receivedBytes());
     transport.forward(stream, last, false);
   }
 
@@ -240,13 +244,11 @@ final class GrpcRequest implements IncomingMessage.Receiver, StallTimer.Holder {
   void close() {
     isFinished = true;
     isClosed = true;
-    stalls.stop();
-    if (responseStalls != null) {
-      responseStalls.stop();
-    }
+    transport.connection().guard().unwatch(this);
     held.clear();
-    if (message != null) {
-      message.close();
+    IncomingMessage current = message;
+    if (current != null) {
+      current.close();
     }
     if (onlyRequest != null && onlyRequest.isParsed) {
       onlyRequest.owner.close();
@@ -255,35 +257,39 @@ final class GrpcRequest implements IncomingMessage.Receiver, StallTimer.Holder {
 
   /** A call with one response is never rejected after its end, because it may be executing. */
   @Override
-  public boolean isHolding() {
-    if (isClosed || (isFinished && !type.isBidirectional())) {
-      return false;
+  public long heldBytes() {
+    IncomingMessage current = message;
+    if (isClosed
+        || (isFinished && !type.isBidirectional())
+        || (current != null && current.isWaiting())) {
+      return 0;
     }
-    // A larger message has a timer of its own.
+    // A larger message is watched separately.
     boolean awaitsRequest =
         type.method().getType().clientSendsOneMessage()
             && admittedBytes <= IncomingMessage.TINY_BYTES;
-    return awaitsRequest || !held.isEmpty() || unparsed.get() > 0 || onlyRequest != null;
+    long bytes = held.bytes() + unparsedBytes.get() + (onlyRequest == null ? 0 : admittedBytes);
+    return awaitsRequest || bytes > 0 ? Http2Admission.CALL_BYTES + bytes : 0;
   }
 
   @Override
   public long progress() {
+    IncomingMessage current = message;
     return admittedBytes
-        - (message == null || message.receivedBytes() == 0 ? 0 : message.missingBytes());
+        - (current == null || current.receivedBytes() == 0 ? 0 : current.missingBytes());
   }
 
   @Override
-  public long minProgress() {
-    return 1;
-  }
-
-  @Override
-  public void stalled(int seconds) {
-    if (seconds >= MAX_STALL_SECONDS) {
-      reject(
-          "the call made no progress, and "
-              + transport.connection().pool(Purpose.REQUESTS).describeLimit());
-    }
+  public void evict() {
+    transport
+        .connection()
+        .execute(() -> {
+          if (heldBytes() > 0) {
+            reject(
+                "the call made no progress, and "
+                    + transport.connection().pool(Purpose.REQUESTS).describeLimit());
+          }
+        });
   }
 
   /**
@@ -308,6 +314,7 @@ final class GrpcRequest implements IncomingMessage.Receiver, StallTimer.Holder {
     protected void deallocate() {
       super.deallocate();
       unparsed.decrementAndGet();
+      unparsedBytes.addAndGet(-owner.receivedBytes());
       isParsed = true;
       if (isKept && !isClosed) {
         owner.parsed();

@@ -18,8 +18,8 @@ public final class HeldInput {
     this.connection = connection;
   }
 
-  public boolean isEmpty() {
-    return chunks.isEmpty();
+  public int bytes() {
+    return reservedBytes;
   }
 
   /** Takes all readable bytes. Returns false if the request must be rejected. */

@@ -41,7 +41,7 @@ public final class Http2Admission extends Http2FrameListenerDecorator {
   static final int MAX_WINDOW_BYTES = 8 << 20;
 
   /** The heap of an open gRPC call, without its headers and its service's state. */
-  private static final int CALL_BYTES = 2560;
+  static final int CALL_BYTES = 2560;
 
   private static final int HEADER_BYTES = 48;
 
@@ -202,7 +202,7 @@ public final class Http2Admission extends Http2FrameListenerDecorator {
       throws Http2Exception {
     GrpcRequest request = request(id);
     if (request != null) {
-      request.grantedBytes += increment;
+      request.grantedBytes = request.grantedBytes + increment;
     }
     super.onWindowUpdateRead(ctx, id, increment);
   }

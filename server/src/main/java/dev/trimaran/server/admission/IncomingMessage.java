@@ -4,7 +4,11 @@ import com.google.common.io.ByteStreams;
 import com.google.common.io.CountingInputStream;
 import com.google.protobuf.CodedInputStream;
 import dev.trimaran.base.memory.HeapSizes;
+import dev.trimaran.base.memory.Holder;
+import dev.trimaran.base.memory.MemoryQueue;
+import dev.trimaran.base.memory.Policy;
 import dev.trimaran.base.memory.Purpose;
+import dev.trimaran.base.memory.Reservation;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufInputStream;
 import io.netty.buffer.Unpooled;
@@ -49,20 +53,20 @@ public final class IncomingMessage {
   /** The size up to which gRPC copies a whole message to the heap before it parses the message. */
   private static final int MAX_COPIED_BYTES = 4 << 20;
 
-  /**
-   * It is shorter than the wait for memory, so that a waiting message gets what a stalled one held.
-   */
-  private static final int MAX_STALL_SECONDS = 3;
-
   private final ClientConnection connection;
   private final int length;
   private final boolean isEssential;
   private final Receiver receiver;
   private final List<ByteBuf> chunks = new ArrayList<>(1);
-  private MemoryQueue.@Nullable Claim buffers;
-  private MemoryQueue.@Nullable Claim heap;
-  private @Nullable StallTimer stalls;
-  private int receivedBytes;
+  private @Nullable Reservation buffers;
+  private volatile @Nullable Reservation heap;
+  private @Nullable Upload upload;
+
+  /** The place in line for {@link #buffers} or {@link #heap}, while this message waits. */
+  private volatile MemoryQueue.@Nullable Waiter waiter;
+
+  private boolean isDenied;
+  private volatile int receivedBytes;
   private long parsedBytes;
 
   /** Takes the length of the message, or its maximum if the length is unknown. */
@@ -89,7 +93,8 @@ public final class IncomingMessage {
     if (buffers == null) {
       buffers = claim(connection.admission.buffers, length);
     }
-    return isGranted(buffers, connection.admission.buffers);
+    // Any later wait or denial concerns the heap.
+    return heap != null || isGranted(connection.admission.buffers);
   }
 
   /** Takes as many bytes as the message lacks. */
@@ -104,15 +109,15 @@ public final class IncomingMessage {
       }
       int bytes = Math.min(data.readableBytes(), chunks.getLast().writableBytes());
       chunks.getLast().writeBytes(data, bytes);
-      receivedBytes += bytes;
+      receivedBytes = receivedBytes + bytes;
     }
   }
 
   /** Starts to watch for a stall. Call this method when the message waits for its client. */
   public void awaitData() {
-    if (stalls == null && buffers != null) {
-      stalls = new StallTimer(connection, new Upload());
-      stalls.update();
+    if (upload == null && buffers != null) {
+      upload = new Upload();
+      connection.guard().watch(upload, Policy.Stall.UPLOAD);
     }
   }
 
@@ -127,7 +132,7 @@ public final class IncomingMessage {
       parsedBytes = HeapSizes.ofArray(receivedBytes);
       heap = claim(connection.admission.heap, parsedBytes);
     }
-    return isGranted(heap, connection.admission.heap);
+    return isGranted(connection.admission.heap);
   }
 
   /** Reserves the heap to parse the protobuf message that starts at the given offset. */
@@ -153,7 +158,7 @@ public final class IncomingMessage {
       }
       heap = claim(admission.heap, parsedBytes + HeapSizes.ofArray(copiedBytes));
     }
-    return isGranted(heap, admission.heap);
+    return isGranted(admission.heap);
   }
 
   /** Returns the most heap that a parsed message of this length can need. */
@@ -182,15 +187,38 @@ public final class IncomingMessage {
     }
   }
 
-  private MemoryQueue.Claim claim(MemoryQueue queue, long bytes) {
-    return queue.claim(bytes, isEssential, connection.loop(), receiver::resume);
+  private Reservation claim(MessagePool source, long bytes) {
+    Reservation reservation = source.newReservation(bytes);
+    if (source.mustQueue(bytes) || !source.tryGrant(reservation, bytes, isEssential, false)) {
+      source.pool.countDenial();
+      isDenied = !source.mayFit(bytes);
+      if (!isDenied) {
+        var request = new Wait(source, reservation, bytes);
+        waiter = connection.guard().await(source.line(bytes), bytes, Policy.REQUEST_WAIT, request);
+        connection.countWaiting(1);
+      }
+    }
+    return reservation;
   }
 
-  private boolean isGranted(MemoryQueue.Claim claim, MemoryQueue queue) {
-    if (claim.state() == MemoryQueue.State.DENIED) {
-      receiver.reject(queue.pool.describeLimit());
+  boolean isWaiting() {
+    return waiter != null;
+  }
+
+  private void stopWaiting() {
+    MemoryQueue.Waiter current = waiter;
+    if (current != null) {
+      current.cancel();
+      waiter = null;
+      connection.countWaiting(-1);
     }
-    return claim.state() == MemoryQueue.State.GRANTED;
+  }
+
+  private boolean isGranted(MessagePool source) {
+    if (isDenied) {
+      receiver.reject(source.pool.describeLimit());
+    }
+    return !isDenied && !isWaiting();
   }
 
   /** Moves the data to the heap. */
@@ -206,9 +234,9 @@ public final class IncomingMessage {
 
   /** Drops this object's references to the data, which stays counted until {@link #parsed}. */
   public void dropChunks() {
-    if (stalls != null) {
-      stalls.stop();
-      stalls = null;
+    if (upload != null) {
+      connection.guard().unwatch(upload);
+      upload = null;
     }
     if (!chunks.isEmpty()) {
       chunks.forEach(ByteBuf::release);
@@ -225,24 +253,55 @@ public final class IncomingMessage {
   /** Releases all memory except that of the parsed form. */
   public void parsed() {
     releaseBuffers();
-    if (heap != null) {
-      heap.shrinkTo(parsedBytes);
+    Reservation held = heap;
+    if (held != null) {
+      held.set(Math.min(held.bytes(), parsedBytes));
     }
   }
 
   /** Releases all memory. Calling this method again has no effect. */
   public void close() {
+    stopWaiting();
     dropChunks();
     releaseBuffers();
-    if (heap != null) {
-      heap.close();
+    Reservation held = heap;
+    if (held != null) {
+      held.close();
     }
   }
 
-  private final class Upload implements StallTimer.Holder {
+  private final class Wait implements MemoryQueue.Request {
+    private final MessagePool source;
+    private final Reservation reservation;
+    private final long bytes;
+
+    Wait(MessagePool source, Reservation reservation, long bytes) {
+      this.source = source;
+      this.reservation = reservation;
+      this.bytes = bytes;
+    }
+
     @Override
-    public boolean isHolding() {
-      return heap == null;
+    public boolean tryGrant(boolean isLastAttempt) {
+      return source.tryGrant(reservation, bytes, isEssential, isLastAttempt);
+    }
+
+    @Override
+    public void decided(boolean isGranted) {
+      connection.execute(() -> {
+        if (isWaiting()) {
+          stopWaiting();
+          isDenied = !isGranted;
+          receiver.resume();
+        }
+      });
+    }
+  }
+
+  private final class Upload implements Holder {
+    @Override
+    public long heldBytes() {
+      return heap == null ? length : 0;
     }
 
     @Override
@@ -257,12 +316,14 @@ public final class IncomingMessage {
     }
 
     @Override
-    public void stalled(int seconds) {
-      if (seconds >= MAX_STALL_SECONDS) {
-        receiver.reject(
-            "the message arrived too slowly, and "
-                + connection.admission.buffers.pool.describeLimit());
-      }
+    public void evict() {
+      connection.execute(() -> {
+        if (upload != null && heap == null) {
+          receiver.reject(
+              "the message arrived too slowly, and "
+                  + connection.admission.buffers.pool.describeLimit());
+        }
+      });
     }
   }
 }

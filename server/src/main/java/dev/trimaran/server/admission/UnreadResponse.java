@@ -1,5 +1,7 @@
 package dev.trimaran.server.admission;
 
+import dev.trimaran.base.memory.Holder;
+import dev.trimaran.base.memory.Policy;
 import io.grpc.Attributes;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -7,14 +9,12 @@ import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
 import io.netty.util.AsciiString;
-import java.util.Objects;
-import java.util.concurrent.RejectedExecutionException;
 
 /**
  * Resets a stream that its service has closed, if the client does not read the rest while memory is
  * short. A service cannot do that itself, because gRPC queues the status behind the unread data.
  */
-public final class UnreadResponse implements StallTimer.Holder {
+public final class UnreadResponse implements Holder {
 
   /** The attribute through which a call finds its connection. */
   public static final Attributes.Key<Http2Admission> TRANSPORT = Attributes.Key.create("transport");
@@ -25,14 +25,12 @@ public final class UnreadResponse implements StallTimer.Holder {
   private static final Metadata.Key<String> STREAM =
       Metadata.Key.of(HEADER.toString(), Metadata.ASCII_STRING_MARSHALLER);
 
-  private static final int MAX_STALL_SECONDS = 4;
-
   private final Http2Admission transport;
-  private final int id;
+  private final GrpcRequest request;
 
-  private UnreadResponse(Http2Admission transport, int id) {
+  private UnreadResponse(Http2Admission transport, GrpcRequest request) {
     this.transport = transport;
-    this.id = id;
+    this.request = request;
   }
 
   static void label(Http2Headers headers, Http2Stream stream) {
@@ -47,43 +45,48 @@ public final class UnreadResponse implements StallTimer.Holder {
     Http2Admission transport = call.getAttributes().get(TRANSPORT);
     String id = transport == null ? null : headers.get(STREAM);
     if (transport != null && id != null) {
-      var response = new UnreadResponse(transport, Integer.parseInt(id));
-      try {
-        transport.connection().loop().execute(response::start);
-      } catch (RejectedExecutionException e) {
-        // The port has been closed, and its streams with it.
-      }
+      transport.connection().execute(() -> start(transport, Integer.parseInt(id)));
     }
   }
 
-  private void start() {
-    if (isHolding()) {
-      var timer = new StallTimer(transport.connection(), this);
-      request().responseStalls = timer;
-      timer.update();
+  private static void start(Http2Admission transport, int id) {
+    GrpcRequest request = transport.request(id);
+    if (request != null) {
+      transport
+          .connection()
+          .guard()
+          .watch(new UnreadResponse(transport, request), Policy.Stall.LAST_RESPONSE);
     }
   }
 
-  private GrpcRequest request() {
-    return Objects.requireNonNull(transport.request(id));
-  }
-
+  /** The share of one stream is unknown, so all unread replies of the connection count. */
   @Override
-  public boolean isHolding() {
-    return transport.request(id) != null;
+  public long heldBytes() {
+    return request.stream.state() == Http2Stream.State.CLOSED
+        ? 0
+        : Http2Admission.CALL_BYTES + transport.connection().unsentBytes();
   }
 
   @Override
   public long progress() {
-    return request().grantedBytes
-        - transport.handler.encoder().flowController().windowSize(request().stream);
+    return request.grantedBytes
+        - transport.handler.encoder().flowController().windowSize(request.stream);
+  }
+
+  @Override
+  public long minProgress() {
+    return ClientConnection.MIN_PROGRESS_BYTES;
   }
 
   /** Clients report this error code as INTERNAL, which leaves the outcome of a write open. */
   @Override
-  public void stalled(int seconds) {
-    if (seconds >= MAX_STALL_SECONDS) {
-      transport.reset(request().stream, Http2Error.INTERNAL_ERROR);
-    }
+  public void evict() {
+    transport
+        .connection()
+        .execute(() -> {
+          if (transport.request(request.stream.id()) != null) {
+            transport.reset(request.stream, Http2Error.INTERNAL_ERROR);
+          }
+        });
   }
 }

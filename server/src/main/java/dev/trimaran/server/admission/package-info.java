@@ -11,8 +11,8 @@
  * <p>A message takes heap only when it is complete, so a client that stops sending holds none. A
  * message that has heap waits for nothing else here, so the two queues cannot deadlock.
  *
- * <p>A slow client is left alone while there is enough memory. While memory is short, a {@code
- * StallTimer} rejects its unfinished requests, and closes its connection if it reads no replies.
+ * <p>A slow client is left alone while there is enough memory. While memory is short, the account's
+ * guard rejects its unfinished requests, and closes its connection if it reads no replies.
  */
 @NullMarked
 package dev.trimaran.server.admission;

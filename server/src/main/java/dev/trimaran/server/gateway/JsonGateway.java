@@ -6,6 +6,7 @@ import dev.trimaran.base.memory.MemoryPool;
 import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.base.memory.Reservation;
 import dev.trimaran.raft.client.etcd.WatchGrpc;
+import dev.trimaran.server.admission.Admission;
 import dev.trimaran.server.http.HttpPostHandler;
 import dev.trimaran.server.http.HttpPostHandler.ResponseStream;
 import dev.trimaran.server.port.OpenStreams;
@@ -28,8 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -107,11 +106,7 @@ public final class JsonGateway implements HttpPostHandler {
       int maxMessageBytes,
       MemoryAccount memory) {
     this.pool = memory.pool(Purpose.HTTP);
-    this.backlog =
-        new Backlog(
-            memory,
-            CompletableFuture.delayedExecutor(
-                Backlog.TICK.toMillis(), TimeUnit.MILLISECONDS, Runnable::run));
+    this.backlog = new Backlog(memory, Admission.guardOf(memory));
     this.tracers = tracers;
     this.maxMessageBytes = maxMessageBytes;
     Map<String, ServerMethodDefinition<?, ?>> byName = new HashMap<>();

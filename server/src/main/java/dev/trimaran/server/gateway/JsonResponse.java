@@ -1,6 +1,8 @@
 package dev.trimaran.server.gateway;
 
 import com.google.protobuf.Message;
+import dev.trimaran.base.memory.Holder;
+import dev.trimaran.base.memory.Policy;
 import dev.trimaran.server.http.HttpPostHandler.ResponseStream;
 import dev.trimaran.server.http.HttpReply;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * <p>Any thread may queue a message. The connection's thread prints it without holding this
  * object's lock, so the thread that applies writes never waits for the printing.
  */
-final class JsonResponse {
+final class JsonResponse implements Holder {
 
   private static final Logger LOG = LoggerFactory.getLogger(JsonResponse.class);
 
@@ -53,7 +55,6 @@ final class JsonResponse {
   private long textBytes;
   private long progressBytes;
   private volatile int currentMessageBytes;
-  private int stalledTicks;
   private boolean isWriting;
   private boolean isDone;
 
@@ -102,8 +103,7 @@ final class JsonResponse {
   private void startWriting() {
     if (!isWriting && !isDone) {
       isWriting = true;
-      stalledTicks = 0;
-      backlog.startedWriting(this);
+      backlog.guard.watch(this, Policy.Stall.JSON_RESPONSE);
       execute(this::writeNextMessage);
     }
   }
@@ -135,7 +135,7 @@ final class JsonResponse {
       execute(ending);
     } else if (queue.isEmpty()) {
       isWriting = false;
-      backlog.stoppedWriting(this);
+      backlog.guard.unwatch(this);
     }
     return queue.poll();
   }
@@ -206,16 +206,25 @@ final class JsonResponse {
     onReady = callback;
   }
 
-  /** Counts one tick, and returns the number of ticks since the client last made progress. */
-  synchronized int countTick() {
-    if (progressBytes >= Math.max(MIN_PROGRESS_BYTES, currentMessageBytes / PROGRESS_DIVISOR)) {
-      progressBytes = 0;
-      stalledTicks = 0;
-    }
-    return ++stalledTicks;
+  @Override
+  public synchronized long heldBytes() {
+    return isWriting && !isDone
+        ? unsentMessages * MESSAGE_BYTES + currentMessageBytes + textBytes + MESSAGE_BYTES
+        : 0;
   }
 
-  void disconnect() {
+  @Override
+  public synchronized long progress() {
+    return progressBytes;
+  }
+
+  @Override
+  public long minProgress() {
+    return Math.max(MIN_PROGRESS_BYTES, currentMessageBytes / PROGRESS_DIVISOR);
+  }
+
+  @Override
+  public void evict() {
     execute(() -> {
       LOG.info("aborting a JSON response: its client has stopped reading, and memory is low");
       out.abort();
@@ -232,6 +241,6 @@ final class JsonResponse {
     queue.clear();
     onReady = () -> {};
     backlog.addMessages(-unsentMessages * MESSAGE_BYTES);
-    backlog.stoppedWriting(this);
+    backlog.guard.unwatch(this);
   }
 }

@@ -2,6 +2,7 @@ package dev.trimaran.server.host;
 
 import dev.trimaran.base.memory.AccountedLoops;
 import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.base.memory.Policy.Part;
 import dev.trimaran.base.port.LinkFaults;
 import dev.trimaran.base.port.Network;
 import dev.trimaran.base.port.World;
@@ -75,16 +76,6 @@ public final class RaftHost implements AutoCloseable {
    * is enough to record every message under a light load.
    */
   private static final int LINES_PER_SECOND = 200;
-
-  /**
-   * Limits the memory used by the log entries since the last snapshot. A snapshot is taken when
-   * they reach the heap size divided by this number.
-   */
-  private static final int LOG_HEAP_DIVISOR = 16;
-
-  // The parts of the memory for work that a follower's window and a batch of log writes may have.
-  private static final int INFLIGHT_WORK_DIVISOR = 16;
-  private static final int BATCH_WORK_DIVISOR = 80;
 
   private final Topology topology;
   private final RealWorld world;
@@ -476,16 +467,16 @@ public final class RaftHost implements AutoCloseable {
             defaults.maxBatchEntries(),
             defaults.maxInflightMessages(),
             Math.clamp(
-                workBytes / INFLIGHT_WORK_DIVISOR,
+                Part.RAFT_WINDOW.of(workBytes),
                 defaults.maxBatchBytes(),
                 defaults.maxInflightBytes()),
             defaults.maxUncommittedBytes(),
             defaults.snapshotChunkBytes());
     SnapshotPolicy snapshots = SnapshotPolicy.DEFAULT;
-    long logBytes = memory.plan().heapBytes() / LOG_HEAP_DIVISOR;
+    long logBytes = Part.RAFT_SNAPSHOT_TRIGGER.of(memory.plan().heapBytes());
     RaftNodeConfig base = configured.getOrDefault(group, hosted.founded(group));
     WalConfig wal = base.wal();
-    int batchBytes = (int) Math.min(workBytes / BATCH_WORK_DIVISOR, wal.maxBatchBytes());
+    int batchBytes = (int) Math.min(Part.RAFT_WRITE_BATCH.of(workBytes), wal.maxBatchBytes());
     return base.withRaft(tick, limits)
         .withWal(
             new WalConfig(wal.segmentBytes(), batchBytes, wal.spareSegments(), wal.lowWaterBytes()))

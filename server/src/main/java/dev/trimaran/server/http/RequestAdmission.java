@@ -1,9 +1,10 @@
 package dev.trimaran.server.http;
 
+import dev.trimaran.base.memory.Holder;
+import dev.trimaran.base.memory.Policy;
 import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.base.memory.Reservation;
 import dev.trimaran.server.admission.ClientConnection;
-import dev.trimaran.server.admission.StallTimer;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -50,8 +51,6 @@ final class RequestAdmission extends ChannelInboundHandlerAdapter {
 
   /** The decoder never shrinks its line buffer, so a longer line ends the connection. */
   private static final int MAX_KEPT_LINE_BYTES = 8 << 10;
-
-  private static final int MAX_STALL_SECONDS = 3;
 
   /** Must precede the codec. */
   final PartialHead partialHead;
@@ -143,7 +142,7 @@ final class RequestAdmission extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelInactive(ChannelHandlerContext ctx) {
-    partialHead.stalls.stop();
+    connection.guard().unwatch(partialHead);
     partialHead.reset();
     List.copyOf(open).forEach(Ticket::close);
     ctx.fireChannelInactive();
@@ -207,7 +206,7 @@ final class RequestAdmission extends ChannelInboundHandlerAdapter {
   }
 
   /** Counts the headers or trailers that the codec holds before it passes them on. */
-  final class PartialHead extends ChannelInboundHandlerAdapter implements StallTimer.Holder {
+  final class PartialHead extends ChannelInboundHandlerAdapter implements Holder {
     /** The codec gets input in such pieces, which limits the error of the count. */
     private static final int PIECE_BYTES = 2 << 10;
 
@@ -215,7 +214,6 @@ final class RequestAdmission extends ChannelInboundHandlerAdapter {
 
     private final Channel channel;
     private final Reservation memory = connection.pool(Purpose.REQUESTS).newReservation();
-    private final StallTimer stalls = new StallTimer(connection, this);
     private long pendingBytes;
 
     private PartialHead(Channel channel) {
@@ -262,25 +260,18 @@ final class RequestAdmission extends ChannelInboundHandlerAdapter {
         hasRejected = true; // With TLS, the connection may take a while to close.
         connection.abort();
       } else {
-        stalls.update();
+        connection.guard().watch(this, Policy.Stall.HEADERS);
       }
     }
 
     @Override
-    public boolean isHolding() {
-      return memory.bytes() > 0;
+    public long heldBytes() {
+      return memory.bytes();
     }
 
     @Override
-    public long progress() {
-      return 0;
-    }
-
-    @Override
-    public void stalled(int seconds) {
-      if (seconds >= MAX_STALL_SECONDS) {
-        connection.abort();
-      }
+    public void evict() {
+      connection.abort();
     }
   }
 }

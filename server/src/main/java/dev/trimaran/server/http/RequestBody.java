@@ -1,16 +1,17 @@
 package dev.trimaran.server.http;
 
+import dev.trimaran.base.memory.Holder;
+import dev.trimaran.base.memory.Policy;
 import dev.trimaran.server.admission.ClientConnection;
 import dev.trimaran.server.admission.HeldInput;
 import dev.trimaran.server.admission.IncomingMessage;
 import dev.trimaran.server.admission.RequestType;
-import dev.trimaran.server.admission.StallTimer;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the body of one HTTP/1.1 or HTTP/2 request as its memory is granted. */
-final class RequestBody implements IncomingMessage.Receiver, StallTimer.Holder {
+final class RequestBody implements IncomingMessage.Receiver, Holder {
 
   interface Listener {
     /** The array stays counted until the body is closed. */
@@ -25,14 +26,11 @@ final class RequestBody implements IncomingMessage.Receiver, StallTimer.Holder {
   /** A body this small may use the essential reserve, as lease renewals and deletions must. */
   private static final int ESSENTIAL_BYTES = 1 << 10;
 
-  private static final int MAX_STALL_SECONDS = 3;
-
   private final ClientConnection connection;
   private final long declaredBytes;
   private final int maxBytes;
   private final Listener listener;
   private final HeldInput held;
-  private final StallTimer stalls;
 
   /** Null while a body of unknown length may still turn out to be small. */
   private @Nullable IncomingMessage message;
@@ -49,7 +47,6 @@ final class RequestBody implements IncomingMessage.Receiver, StallTimer.Holder {
     this.maxBytes = maxBytes;
     this.listener = listener;
     held = new HeldInput(connection);
-    stalls = new StallTimer(connection, this);
   }
 
   /** Returns the reply to a request that lacks memory, in the format of the JSON gateway. */
@@ -85,7 +82,7 @@ final class RequestBody implements IncomingMessage.Receiver, StallTimer.Holder {
     if (!isDone && !held.tryAdd(data)) {
       reject(held.describeLimit());
     }
-    stalls.update();
+    connection.guard().watch(this, Policy.Stall.UPLOAD);
   }
 
   private void advance(ByteBuf data) {
@@ -123,7 +120,7 @@ final class RequestBody implements IncomingMessage.Receiver, StallTimer.Holder {
 
   void close() {
     isDone = true;
-    stalls.stop();
+    connection.guard().unwatch(this);
     held.clear();
     if (message != null) {
       message.close();
@@ -131,8 +128,8 @@ final class RequestBody implements IncomingMessage.Receiver, StallTimer.Holder {
   }
 
   @Override
-  public boolean isHolding() {
-    return message == null && !held.isEmpty();
+  public long heldBytes() {
+    return message == null ? held.bytes() : 0;
   }
 
   @Override
@@ -141,9 +138,11 @@ final class RequestBody implements IncomingMessage.Receiver, StallTimer.Holder {
   }
 
   @Override
-  public void stalled(int seconds) {
-    if (seconds >= MAX_STALL_SECONDS) {
-      reject("the body arrived too slowly, and " + held.describeLimit());
-    }
+  public void evict() {
+    connection.execute(() -> {
+      if (heldBytes() > 0) {
+        reject("the body arrived too slowly, and " + held.describeLimit());
+      }
+    });
   }
 }

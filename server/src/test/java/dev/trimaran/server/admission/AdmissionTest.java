@@ -39,7 +39,6 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
 import io.grpc.Status;
 import io.grpc.Status.Code;
-import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -326,10 +325,16 @@ class AdmissionTest {
   }
 
   @Test
-  void evictsACallWithoutARequestWhileMemoryIsShort() throws IOException {
+  void evictsCallsWithoutARequestWhileMemoryIsShort() throws IOException {
     RawHttp2 grpc = keep(new RawHttp2(port));
+    keep(memory.pool(Purpose.REQUESTS).newReservation()).add(2 << 20);
+    int first = grpc.open(PUT);
+    for (int i = 0; i < 400; i++) {
+      grpc.open(PUT);
+    }
+    grpc.sync();
     exhaust(Purpose.REQUESTS);
-    assertThat(grpc.awaitEnd(grpc.open(PUT)).getDescription()).contains("no progress");
+    assertThat(grpc.awaitEnd(first).getDescription()).contains("no progress");
   }
 
   @Test
@@ -346,9 +351,7 @@ class AdmissionTest {
 
   @Test
   void aLargeRequestOnAnotherPortDoesNotCountAsOpenCalls() throws IOException {
-    var large =
-        new Admission(memory).heap.claim(5 << 20, false, ImmediateEventExecutor.INSTANCE, () -> {});
-    opened.add(large::close);
+    keep(new Admission(memory).heap.newReservation(5 << 20)).add(5 << 20);
     RawHttp2 grpc = keep(new RawHttp2(port));
     for (int i = 0; i < ClientConnection.FEW_CALLS; i++) {
       grpc.open(WATCH);

@@ -21,10 +21,12 @@ public final class EmptyCalls {
   public static <Q, R> boolean isRejected(
       ServerMethodDefinition<Q, R> method, Attributes connection) {
     var response = new Response(new CompletableFuture<>());
+    MemoryAccount memory = MemoryAccount.forRoles();
+    var backlog = new Backlog(memory, memory.guard(() -> 0, (delay, task) -> {}));
     var call =
         new GatewayCall<>(
             method.getMethodDescriptor(),
-            new JsonResponse(response, new Backlog(MemoryAccount.forRoles(), tick -> {})),
+            new JsonResponse(response, backlog),
             connection,
             new ServerStreamTracer() {},
             Status.OK);

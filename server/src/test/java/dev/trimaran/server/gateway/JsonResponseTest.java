@@ -9,6 +9,7 @@ import com.google.protobuf.util.JsonFormat;
 import dev.trimaran.base.memory.MemoryAccount;
 import dev.trimaran.base.memory.MemoryPlan;
 import dev.trimaran.base.memory.MemoryPool;
+import dev.trimaran.base.memory.Policy;
 import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.raft.client.etcd.AuthUserListResponse;
 import dev.trimaran.raft.client.etcd.ResponseHeader;
@@ -35,11 +36,16 @@ class JsonResponseTest {
   private static final JsonFormat.Printer PRINTER =
       JsonFormat.printer().preservingProtoFieldNames().omittingInsignificantWhitespace();
 
+  private static final int STALL_TICKS =
+      (int) Policy.Stall.JSON_RESPONSE.timeout(0).dividedBy(Policy.TICK);
+
   private final MemoryAccount memory = new MemoryAccount(MemoryPlan.of(64 << 20, Set.of()));
   private final MemoryPool heap = memory.pool(Purpose.HTTP);
   private final Queue<Runnable> tasks = new ArrayDeque<>();
+  private long nowNanos;
   private final Queue<Runnable> ticks = new ArrayDeque<>();
-  private final Backlog backlog = new Backlog(memory, ticks::add);
+  private final Backlog backlog =
+      new Backlog(memory, memory.guard(() -> nowNanos, (delay, task) -> ticks.add(task)));
 
   /** A client that reads only on request. */
   private final class Client implements HttpPostHandler.ResponseStream {
@@ -96,6 +102,7 @@ class JsonResponseTest {
 
   private void tick(int count) {
     for (int i = 0; i < count; i++) {
+      nowNanos += Policy.TICK.toNanos();
       ticks.remove().run();
       runTasks();
     }
@@ -171,12 +178,12 @@ class JsonResponseTest {
   @Test
   void aStalledClientIsDisconnectedOnlyWhenMemoryIsDenied() {
     var client = new Client();
-    client.response.sendUnary(events(10, 100_000));
-    tick(2 * Backlog.MAX_STALLED_TICKS);
+    client.response.sendUnary(events(100, 100_000));
+    tick(2 * STALL_TICKS);
     assertThat(client.done).isNotDone();
 
     memory.pool(Purpose.KV_CALLS).countDenial();
-    tick(2);
+    tick(1);
 
     assertThat(client.done).isCompletedWithValue("aborted");
     assertThat(heap.usedBytes()).isZero();
@@ -187,9 +194,9 @@ class JsonResponseTest {
   void aSlowReaderCannotRetainALargeResponseWhileMemoryIsDenied() {
     var client = new Client();
     client.response.sendUnary(events(100, 100_000));
-    tick(Backlog.MAX_STALLED_TICKS / 2);
+    tick(STALL_TICKS / 2);
     client.unread.remove().complete(null);
-    tick(Backlog.MAX_STALLED_TICKS / 2);
+    tick(STALL_TICKS / 2);
 
     memory.pool(Purpose.KV_CALLS).countDenial();
     tick(1);

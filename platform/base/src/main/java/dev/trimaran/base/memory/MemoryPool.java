@@ -1,8 +1,15 @@
 package dev.trimaran.base.memory;
 
+import static dev.trimaran.base.memory.Policy.Part.ESSENTIAL_MARGIN;
+import static dev.trimaran.base.memory.Policy.Part.LARGE_MARGIN;
+import static dev.trimaran.base.memory.Policy.Part.SMALL_MARGIN;
+
+import dev.trimaran.base.Checks;
+import dev.trimaran.base.memory.Policy.Part;
 import dev.trimaran.base.memory.Purpose.Kind;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 
 /**
  * The part of a {@link MemoryAccount} that one purpose uses. This class is thread-safe.
@@ -15,11 +22,6 @@ public final class MemoryPool {
 
   /** The maximum size of a small reservation. */
   public static final int SMALL_BYTES = 64 << 10;
-
-  // The sixteenths of the planned share that each class of reservation must leave free.
-  private static final int LARGE_MARGIN = 3;
-  private static final int SMALL_MARGIN = 2;
-  private static final int ESSENTIAL_MARGIN = 1;
 
   private static final long RECLAIMABLE_POOLS =
       Arrays.stream(Purpose.values()).filter(each -> each.kind() == Kind.RECLAIMABLE).count();
@@ -39,7 +41,16 @@ public final class MemoryPool {
 
   /** Reserves bytes. Returns false and reserves nothing if they do not fit. */
   public boolean tryReserve(long bytes) {
-    return tryReserve(bytes, bytes <= SMALL_BYTES ? SMALL_MARGIN : LARGE_MARGIN);
+    return tryReserve(bytes, marginFor(bytes));
+  }
+
+  /** Returns whether {@link #tryReserve} would succeed now. This does not count as a denial. */
+  public boolean fits(long bytes) {
+    return bytes <= Math.max(0, room(kindBytes.get(), marginFor(bytes)));
+  }
+
+  private static Part marginFor(long bytes) {
+    return bytes <= SMALL_BYTES ? SMALL_MARGIN : LARGE_MARGIN;
   }
 
   /** Reserves bytes for a probe, a peer, a lease renewal or a deletion, which have a reserve. */
@@ -50,7 +61,11 @@ public final class MemoryPool {
   /** Counts bytes that cannot be rejected, such as a committed entry, even beyond the limit. */
   public void add(long bytes) {
     kindBytes.addAndGet(bytes);
-    usedBytes.addAndGet(bytes);
+    long used = usedBytes.addAndGet(bytes);
+    if (bytes < 0) {
+      Checks.that(used >= 0, "no more is released than was reserved", -bytes, used - bytes);
+      account.released();
+    }
   }
 
   public void release(long bytes) {
@@ -59,7 +74,16 @@ public final class MemoryPool {
 
   /** Creates an empty reservation for one call, connection or data structure. */
   public Reservation newReservation() {
-    return new Reservation(this);
+    return newReservation(change -> {});
+  }
+
+  /** Creates a reservation that reports each change of its size, for a limit within this pool. */
+  public Reservation newReservation(LongConsumer onChange) {
+    return new Reservation(this, onChange);
+  }
+
+  Purpose purpose() {
+    return purpose;
   }
 
   public long usedBytes() {
@@ -99,7 +123,7 @@ public final class MemoryPool {
     Kind kind = purpose.kind();
     long total = kindBytes.get();
     if (kind == Kind.DATA || kind == Kind.RECLAIMABLE) {
-      return Math.max(0, -room(total, 0));
+      return Math.max(0, -room(total, LARGE_MARGIN));
     }
     long excess = total - account.limitBytes(kind);
     long used = usedBytes();
@@ -130,7 +154,7 @@ public final class MemoryPool {
                 + " heap");
   }
 
-  private boolean tryReserve(long bytes, int margin) {
+  private boolean tryReserve(long bytes, Part margin) {
     while (true) {
       long total = kindBytes.get();
       if (bytes > 0 && bytes > room(total, margin)) {
@@ -145,7 +169,7 @@ public final class MemoryPool {
   }
 
   /** Returns by how much this pool may grow, or a negative number if it is too large. */
-  private long room(long total, int margin) {
+  private long room(long total, Part margin) {
     Kind kind = purpose.kind();
     long used = usedBytes();
     if (kind == Kind.DATA) {
@@ -156,13 +180,16 @@ public final class MemoryPool {
       return Math.max(limit / RECLAIMABLE_POOLS - used, limit - total);
     }
     long reclaimable = kind == Kind.WORK ? account.usedBytes(Kind.RECLAIMABLE) : 0;
-    long shared = limit - total - reclaimable - plannedBytes() / 16 * margin;
-    long guaranteed = margin == ESSENTIAL_MARGIN ? guaranteedBytes() / 2 * 3 : guaranteedBytes();
+    long shared = limit - total - reclaimable - margin.of(plannedBytes());
+    long guaranteed =
+        margin == ESSENTIAL_MARGIN
+            ? Part.GUARANTEED_ESSENTIAL.of(plannedBytes())
+            : guaranteedBytes();
     return Math.max(shared, guaranteed - used);
   }
 
   private long guaranteedBytes() {
-    return plannedBytes() / 32;
+    return Part.GUARANTEED.of(plannedBytes());
   }
 
   private long plannedBytes() {

@@ -1,81 +1,76 @@
 package dev.trimaran.base.memory;
 
-import java.util.concurrent.atomic.AtomicLong;
+import dev.trimaran.base.Checks;
+import java.util.function.LongConsumer;
 
 /**
- * The bytes that one holder has taken from a {@link MemoryPool}. This class is thread-safe, and a
- * closed reservation stays empty, so a cancellation may race with the work that it cancels.
+ * The bytes that one call, connection or data structure has taken from a {@link MemoryPool}. This
+ * class is thread-safe, and a closed reservation stays empty, so a cancellation may race with the
+ * work that it cancels.
  */
 public final class Reservation implements AutoCloseable {
 
-  private static final long CLOSED = -1;
-
   private final MemoryPool pool;
+  private final LongConsumer onChange;
 
-  /** The number of bytes held, or {@link #CLOSED}. */
-  private final AtomicLong held = new AtomicLong();
+  /** Invariant: {@code 0 <= held}, and {@code held == 0} once this reservation is closed. */
+  private volatile long held;
 
-  Reservation(MemoryPool pool) {
+  private boolean isClosed;
+
+  Reservation(MemoryPool pool, LongConsumer onChange) {
     this.pool = pool;
+    this.onChange = onChange;
   }
 
   /** Reserves more bytes. Returns false if they do not fit, or if this reservation is closed. */
-  public boolean tryReserve(long bytes) {
-    return pool.tryReserve(bytes) && keep(bytes);
+  public synchronized boolean tryReserve(long bytes) {
+    return !isClosed && pool.tryReserve(bytes) && keep(bytes);
   }
 
   /** Like {@link #tryReserve}, but see {@link MemoryPool#tryReserveEssential}. */
-  public boolean tryReserveEssential(long bytes) {
-    return pool.tryReserveEssential(bytes) && keep(bytes);
+  public synchronized boolean tryReserveEssential(long bytes) {
+    return !isClosed && pool.tryReserveEssential(bytes) && keep(bytes);
   }
 
   /** Counts more bytes, even beyond the limit. */
-  public void add(long bytes) {
-    pool.add(bytes);
-    keep(bytes);
+  public synchronized void add(long bytes) {
+    set(held + bytes);
+  }
+
+  /** Releases bytes, which must have been reserved. */
+  public synchronized void release(long bytes) {
+    set(held - bytes);
   }
 
   /** Sets the size, even beyond the limit. This is for a holder that measures itself. */
-  public void set(long bytes) {
-    for (long before = held.get(); before != CLOSED && before != bytes; before = held.get()) {
-      if (held.compareAndSet(before, bytes)) {
-        pool.add(bytes - before);
-        return;
-      }
-    }
-  }
-
-  /** Releases bytes, but no more than are held. */
-  public void release(long bytes) {
-    for (long before = held.get(); before > 0; before = held.get()) {
-      long released = Math.min(before, bytes);
-      if (held.compareAndSet(before, before - released)) {
-        pool.release(released);
-        return;
-      }
+  public synchronized void set(long bytes) {
+    long change = bytes - held;
+    if (change != 0 && !isClosed) {
+      Checks.that(bytes >= 0, "no more is released than was reserved", -change, held);
+      keep(change); // A release wakes the waiters, which must see the listener's count.
+      pool.add(change);
     }
   }
 
   public long bytes() {
-    return Math.max(0, held.get());
+    return held;
+  }
+
+  public synchronized boolean isClosed() {
+    return isClosed;
   }
 
   /** Releases all bytes. Calling this method again has no effect. */
   @Override
-  public void close() {
-    long before = held.getAndSet(CLOSED);
-    if (before > 0) {
-      pool.release(before);
-    }
+  public synchronized void close() {
+    set(0);
+    isClosed = true;
   }
 
   private boolean keep(long bytes) {
-    for (long before = held.get(); before != CLOSED; before = held.get()) {
-      if (held.compareAndSet(before, before + bytes)) {
-        return true;
-      }
-    }
-    pool.release(bytes);
-    return false;
+    held = held + bytes;
+    onChange.accept(bytes);
+    return true;
   }
 }

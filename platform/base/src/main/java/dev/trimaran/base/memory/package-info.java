@@ -10,9 +10,14 @@
  *
  * <p>Each {@link dev.trimaran.base.memory.Purpose} has a {@link
  * dev.trimaran.base.memory.MemoryPool}. A shell reserves memory from its pool before it allocates,
- * and passes limits to its core as numbers. The account never calls back and never blocks: the
- * owner of a pool checks {@code excessBytes} periodically, and frees that much. See {@code
- * docs/internals/memory.md}.
+ * and passes limits to its core as numbers.
+ *
+ * <p>The shells of the client ports share one policy. A call keeps its bytes in a {@link
+ * dev.trimaran.base.memory.Reservation}. If they do not fit, it waits in the {@link
+ * dev.trimaran.base.memory.MemoryQueue}, which each release wakes. While memory is short, the
+ * {@code Reclaimer} chooses clients to evict. {@link dev.trimaran.base.memory.Policy} has the
+ * timeouts and fractions. Caches, the Raft log and the cache's clients check {@code excessBytes}
+ * themselves. See {@code docs/internals/memory.md}.
  *
  * <p>This package is public only for Trimaran's own modules, and may change in any release.
  */

@@ -3,6 +3,7 @@ package dev.trimaran.cache.node.listener;
 import dev.trimaran.base.memory.MemoryAccount;
 import dev.trimaran.base.memory.MemoryPlan;
 import dev.trimaran.base.memory.MemoryPool;
+import dev.trimaran.base.memory.Policy.Part;
 import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.base.memory.Reservation;
 import dev.trimaran.cache.core.protocol.reply.Chunks;
@@ -93,7 +94,7 @@ public final class HeapShare implements ClientBudget {
 
   /** Returns how much memory reusable request buffers, and likewise reply buffers, may keep. */
   long spareBytes() {
-    return Math.min(MAX_SPARE_BYTES, account.plan().workBytes() / 16);
+    return Math.min(MAX_SPARE_BYTES, Part.CACHE_SPARE_BUFFERS.of(account.plan().workBytes()));
   }
 
   /** Creates a buffer for a client's replies. */
@@ -133,7 +134,7 @@ public final class HeapShare implements ClientBudget {
   @Override
   public boolean isTight() {
     long buffered = heldBytes - connectionBytes - retainedBytes;
-    return buffered > availableBytes() && buffered > account.plan().workBytes() / 64;
+    return buffered > availableBytes() && buffered > Part.QUIET.of(account.plan().workBytes());
   }
 
   /** Idle clients may keep only half of the memory, because nothing makes them release it. */
@@ -154,8 +155,8 @@ public final class HeapShare implements ClientBudget {
    */
   boolean mayConnect(long bytes) {
     publish();
-    long allowance = Math.max(clients.allowanceBytes(), account.plan().workBytes() / 4 * 3);
-    if (connectionBytes + bytes > allowance / 4 * 3) {
+    long allowance = Math.max(clients.allowanceBytes(), Part.IDLE.of(account.plan().workBytes()));
+    if (connectionBytes + bytes > Part.IDLE.of(allowance)) {
       clients.countDenial();
       return false;
     }
@@ -186,7 +187,8 @@ public final class HeapShare implements ClientBudget {
 
   @Override
   public boolean hasRoom(long additionalBytes) {
-    if (additionalBytes <= SMALL_BYTES && availableBytes() > account.plan().workBytes() / 4) {
+    if (additionalBytes <= SMALL_BYTES
+        && availableBytes() > Part.AMPLE.of(account.plan().workBytes())) {
       return true; // The estimate suffices, because add() renews it long before this much is used.
     }
     publish();

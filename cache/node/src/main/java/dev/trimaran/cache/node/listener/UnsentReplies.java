@@ -1,5 +1,6 @@
 package dev.trimaran.cache.node.listener;
 
+import dev.trimaran.base.memory.Policy.Part;
 import dev.trimaran.cache.core.protocol.reply.Chunks.Chunk;
 import dev.trimaran.cache.core.protocol.reply.Reply;
 import io.netty.buffer.ByteBuf;
@@ -98,7 +99,7 @@ final class UnsentReplies {
    * quarter of the direct memory even if 10,000 clients stop reading.
    */
   private int pieceBytes() {
-    long share = listener.heap().account().plan().directBytes() / 32;
+    long share = Part.CACHE_UNSENT_REPLIES.of(listener.heap().account().plan().directBytes());
     return Math.clamp(share / (total.pendingWrites + 8), MIN_PIECE_BYTES, MAX_PIECE_BYTES);
   }
 

@@ -1,6 +1,7 @@
 package dev.trimaran.cache.node.shell;
 
 import dev.trimaran.base.memory.MemoryPool;
+import dev.trimaran.base.memory.Policy.Part;
 import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.base.memory.Reservation;
 import dev.trimaran.cache.core.commands.settings.Settings;
@@ -128,7 +129,7 @@ final class ClientMemory {
     }
     long target = heap.heldBytes() - excess;
     // Small clients are closed only if the excess endangers the garbage collector's share.
-    long tolerance = heap.account().plan().heapBytes() / 32;
+    long tolerance = Part.CACHE_TOLERATED_EXCESS.of(heap.account().plan().heapBytes());
     for (Usage usage : largestFirst(listener.connections())) {
       if (heap.heldBytes() > target + (usage.bytes > ClientBudget.SMALL_BYTES ? 0 : tolerance)) {
         target += close(usage, "the node is out of memory; give it a larger heap");

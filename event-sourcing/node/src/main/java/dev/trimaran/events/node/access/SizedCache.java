@@ -1,6 +1,7 @@
 package dev.trimaran.events.node.access;
 
 import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.base.memory.Policy.Part;
 import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.base.memory.Reservation;
 import java.util.LinkedHashMap;
@@ -9,19 +10,18 @@ import org.jspecify.annotations.Nullable;
 /** A cache that evicts its least recently used entries at a size in bytes. It is thread-safe. */
 final class SizedCache<V> {
 
-  /** The share of the memory for work. It is so small that the cache never has to give it back. */
-  private static final int WORK_DIVISOR = 48;
-
   private static final int ENTRY_BYTES = 384;
 
+  /** It is so small that the cache never has to give memory back. */
   private final long maxBytes;
+
   private final Reservation reservation;
   private final LinkedHashMap<String, Sized<V>> entries = new LinkedHashMap<>(16, 0.75f, true);
 
   private record Sized<V>(V value, long bytes) {}
 
   SizedCache(MemoryAccount account) {
-    maxBytes = account.plan().workBytes() / WORK_DIVISOR;
+    maxBytes = Part.EVENT_PERMISSIONS.of(account.plan().workBytes());
     reservation = account.pool(Purpose.EVENT_CACHES).newReservation();
   }
 

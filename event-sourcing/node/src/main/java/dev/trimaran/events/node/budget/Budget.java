@@ -1,16 +1,20 @@
 package dev.trimaran.events.node.budget;
 
 import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.base.memory.MemoryGuard;
 import dev.trimaran.base.memory.MemoryPool;
+import dev.trimaran.base.memory.MemoryQueue;
+import dev.trimaran.base.memory.MemoryQueue.Line;
+import dev.trimaran.base.memory.Policy;
+import dev.trimaran.base.memory.Policy.Part;
 import dev.trimaran.base.memory.Purpose;
-import dev.trimaran.base.port.Clock;
+import dev.trimaran.base.memory.Reservation;
 import java.time.Duration;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -20,56 +24,41 @@ import java.util.stream.Stream;
  */
 public final class Budget {
 
-  /** The account does not report that another purpose has freed memory. */
-  private static final long POLL_NANOS = 10_000_000;
-
-  /** How often a call that is not first in line checks for its cancellation and its timeout. */
-  private static final long CHECK_NANOS = 250_000_000;
-
   private static final int SIZE_CLASSES = 5;
 
   private final MemoryAccount account;
   private final Purpose.Kind kind;
   private final MemoryPool pool;
-  private final int divisor;
+  private final Part part;
   private final String use;
-  private final Clock clock;
   private final AtomicLong usedBytes = new AtomicLong();
-  private final AtomicInteger waiting = new AtomicInteger();
 
   /**
    * Claims of similar size wait in one line, so that a huge claim does not delay smaller claims.
    */
-  private final List<Line> lines = Stream.generate(Line::new).limit(SIZE_CLASSES).toList();
+  private final List<Line> lines;
 
-  final StalledClients stalled;
+  final MemoryGuard guard;
+  final Policy.Stall stall;
 
-  private static final class Line {
-    final Queue<Thread> threads = new ConcurrentLinkedQueue<>();
-    final AtomicLong served = new AtomicLong();
-
-    void wakeFirst() {
-      LockSupport.unpark(threads.peek());
-    }
-  }
-
-  Budget(MemoryAccount account, Purpose purpose, int divisor, String use, Clock clock) {
+  Budget(MemoryAccount account, MemoryGuard guard, Purpose purpose, Part part, String use) {
     this.account = account;
+    this.guard = guard;
     this.kind = purpose.kind();
     this.pool = account.pool(purpose);
-    this.divisor = divisor;
+    this.part = part;
     this.use = use;
-    this.clock = clock;
-    this.stalled = new StalledClients(account, purpose, clock);
+    this.lines = Stream.generate(() -> new Line(pool)).limit(SIZE_CLASSES).toList();
+    this.stall = kind == Purpose.Kind.DIRECT ? Policy.Stall.SENT_EVENTS : Policy.Stall.EVENTS;
   }
 
   public Claim newClaim() {
-    return new Claim(this);
+    return new Claim(this, pool.newReservation(usedBytes::addAndGet));
   }
 
   /** Returns this budget's part of what the pool may have now. */
   public long limitBytes() {
-    return pool.allowanceBytes() / divisor;
+    return part.of(pool.allowanceBytes());
   }
 
   /** Returns what is left of {@link #limitBytes}. The result is negative if it is exceeded. */
@@ -100,102 +89,63 @@ public final class Budget {
             + pool.describeLimit());
   }
 
-  boolean hasLine(long claimBytes) {
-    return waiting.get() > 0 && !line(claimBytes).threads.isEmpty();
+  BusyException stalled(long bytes) {
+    return new BusyException(
+        "this node is too busy to hold "
+            + bytes
+            + " bytes for a client that has stopped reading or sending: "
+            + pool.describeLimit());
   }
 
-  /** Reserves more bytes for a claim that already has {@code heldBytes}. */
-  boolean tryReserve(long heldBytes, long bytes) {
-    if (heldBytes + bytes > MemoryPool.SMALL_BYTES
-        && (isFullWithout(heldBytes) || bytes > pool.availableBytes())) {
+  boolean hasLine(long claimBytes) {
+    return !line(claimBytes).isEmpty();
+  }
+
+  /** Reserves more bytes, whether or not other claims wait. */
+  boolean tryReserve(Reservation claim, long bytes) {
+    if (claim.bytes() + bytes > MemoryPool.SMALL_BYTES
+        && (isFullWithout(claim.bytes()) || bytes > pool.availableBytes())) {
       pool.countDenial();
       return false;
     }
-    return pool.tryReserve(bytes) && count(bytes);
-  }
-
-  /** Reserves bytes that are released again before the call waits for anything. */
-  boolean tryReserveBriefly(long bytes) {
-    return pool.tryReserve(bytes) && count(bytes);
-  }
-
-  boolean tryReserveEssential(long bytes) {
-    return pool.tryReserveEssential(bytes) && count(bytes);
+    return claim.tryReserve(bytes);
   }
 
   boolean isFullWithout(long heldBytes) {
     return usedBytes.get() - heldBytes >= limitBytes();
   }
 
-  private boolean count(long bytes) {
-    usedBytes.addAndGet(bytes);
-    return true;
-  }
-
-  /** Counts bytes even beyond the limit, or releases them if the number is negative. */
-  void add(long bytes) {
-    if (bytes == 0) {
-      return;
-    }
-    pool.add(bytes);
-    count(bytes);
-    if (bytes < 0 && waiting.get() > 0) {
-      lines.forEach(Line::wakeFirst);
-    }
-  }
-
   /** Waits in line and reserves bytes. The timeout starts again whenever the line moves. */
-  void await(long heldBytes, long bytes, Duration timeout, BooleanSupplier isCancelled)
+  void await(Reservation claim, long bytes, Duration timeout, BooleanSupplier isCancelled)
       throws InterruptedException {
-    Line line = line(heldBytes + bytes);
-    Thread self = Thread.currentThread();
-    long served = line.served.get();
-    long since = clock.nanoTime();
-    waiting.incrementAndGet();
-    line.threads.add(self);
+    if (bytes > account.limitBytes(kind)) {
+      throw busy(bytes);
+    }
+    BlockingQueue<Boolean> decision = new ArrayBlockingQueue<>(1);
+    var request =
+        new MemoryQueue.Request() {
+          @Override
+          public boolean tryGrant(boolean isLastAttempt) {
+            return claim.isClosed() || tryReserve(claim, bytes);
+          }
+
+          @Override
+          public void decided(boolean isGranted) {
+            decision.add(isGranted);
+          }
+        };
+    MemoryQueue.Waiter waiter = guard.await(line(claim.bytes() + bytes), bytes, timeout, request);
     try {
-      while (true) {
-        boolean isFirst = self.equals(line.threads.peek());
-        if (isFirst && (tryReserve(heldBytes, bytes) || tryDisplaceCaches(heldBytes, bytes))) {
-          line.served.incrementAndGet();
-          return;
-        }
-        if (served != line.served.get()) {
-          served = line.served.get();
-          since = clock.nanoTime();
-        }
-        if (bytes > account.limitBytes(kind)
-            || isCancelled.getAsBoolean()
-            || clock.nanoTime() - since > timeout.toNanos()) {
-          throw busy(bytes);
-        }
-        LockSupport.parkNanos(isFirst ? POLL_NANOS : CHECK_NANOS);
-        if (Thread.interrupted()) {
-          throw new InterruptedException();
-        }
+      Boolean isGranted = null;
+      while (isGranted == null && !isCancelled.getAsBoolean()) {
+        isGranted = decision.poll(Policy.TICK.toNanos(), TimeUnit.NANOSECONDS);
+      }
+      if (isGranted == null || !isGranted || claim.isClosed()) {
+        throw busy(bytes);
       }
     } finally {
-      line.threads.remove(self);
-      waiting.decrementAndGet();
-      line.wakeFirst();
+      waiter.cancel();
     }
-  }
-
-  /** Caches shrink only after work has grown, so count the bytes first and then wait for them. */
-  private boolean tryDisplaceCaches(long heldBytes, long bytes) {
-    if (isFullWithout(heldBytes) || pool.availableBytes() == 0 || bytes > obtainableBytes()) {
-      return false;
-    }
-    add(bytes);
-    for (long waited = 0; waited < 4 * CHECK_NANOS; waited += POLL_NANOS) {
-      long caches = kind == Purpose.Kind.WORK ? account.usedBytes(Purpose.Kind.RECLAIMABLE) : 0;
-      if (account.usedBytes(kind) + caches <= account.limitBytes(kind)) {
-        return true;
-      }
-      LockSupport.parkNanos(POLL_NANOS);
-    }
-    add(-bytes);
-    return false;
   }
 
   /** The first line is for small claims, and each further line for four times the size. */

@@ -1,10 +1,14 @@
 package dev.trimaran.events.node.budget;
 
 import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.base.memory.MemoryGuard;
 import dev.trimaran.base.memory.MemoryPool;
+import dev.trimaran.base.memory.Policy.Part;
 import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.base.port.Clock;
 import io.grpc.Context;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** The budgets that all services of one event store share. This class is thread-safe. */
 public final class CallMemory {
@@ -27,14 +31,28 @@ public final class CallMemory {
 
   public CallMemory(MemoryAccount account, Clock clock) {
     this.account = account;
-    pages = new Budget(account, Purpose.EVENT_CALLS, 3, "a page of events", clock);
-    targets = new Budget(account, Purpose.EVENT_CALLS, 4, "the target of a link", clock);
-    sendBuffers = new Budget(account, Purpose.SEND_BUFFERS, 2, "a response", clock);
-    received = new Budget(account, Purpose.EVENT_CALLS, 2, "an append", clock);
-    writes = new Budget(account, Purpose.EVENT_CALLS, 3, "an append", clock);
-    subscribers = new Budget(account, Purpose.EVENT_CALLS, 2, "a reader and its filter", clock);
-    tasks = new Budget(account, Purpose.EVENT_CALLS, 3, "a request", clock);
-    messages = new Budget(account, Purpose.EVENT_CALLS, 4, "unacknowledged messages", clock);
+    MemoryGuard guard =
+        account.guard(
+            clock::nanoTime,
+            (delay, task) ->
+                CompletableFuture.delayedExecutor(
+                        delay.toNanos(), TimeUnit.NANOSECONDS, Thread::startVirtualThread)
+                    .execute(task));
+    pages = new Budget(account, guard, Purpose.EVENT_CALLS, Part.EVENT_PAGES, "a page of events");
+    targets =
+        new Budget(
+            account, guard, Purpose.EVENT_CALLS, Part.EVENT_LINK_TARGETS, "the target of a link");
+    sendBuffers =
+        new Budget(account, guard, Purpose.SEND_BUFFERS, Part.EVENT_RESPONSES, "a response");
+    received = new Budget(account, guard, Purpose.EVENT_CALLS, Part.EVENTS_RECEIVED, "an append");
+    writes = new Budget(account, guard, Purpose.EVENT_CALLS, Part.EVENT_WRITES, "an append");
+    subscribers =
+        new Budget(
+            account, guard, Purpose.EVENT_CALLS, Part.EVENT_SUBSCRIBERS, "a reader and its filter");
+    tasks = new Budget(account, guard, Purpose.EVENT_CALLS, Part.EVENT_TASKS, "a request");
+    messages =
+        new Budget(
+            account, guard, Purpose.EVENT_CALLS, Part.EVENT_MESSAGES, "unacknowledged messages");
   }
 
   public MemoryAccount account() {

@@ -1,6 +1,9 @@
 package dev.trimaran.events.node.budget;
 
+import dev.trimaran.base.memory.Holder;
 import dev.trimaran.base.memory.MemoryPool;
+import dev.trimaran.base.memory.Policy;
+import dev.trimaran.base.memory.Reservation;
 import dev.trimaran.events.node.model.ReadMeter;
 import java.io.IOException;
 import java.time.Duration;
@@ -8,17 +11,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
-/**
- * The bytes that one call holds in a {@link Budget}. This class is thread-safe, and a closed claim
- * stays empty.
- */
-public final class Claim implements AutoCloseable {
-
-  /**
-   * How long a line may stand still. It exceeds the time that a stalled client keeps its memory.
-   */
-  static final Duration WAIT_TIMEOUT = Duration.ofSeconds(25);
+/** A call's {@link Reservation} within a {@link Budget}. This class is thread-safe. */
+public final class Claim implements Holder, AutoCloseable {
 
   /** The bytes that a read may allocate uncounted while it runs. Its result is always counted. */
   private static final int FREE_READ_BYTES = 16 << 10;
@@ -32,34 +28,36 @@ public final class Claim implements AutoCloseable {
   private static final int SPARE_PAGES = 8;
 
   private final Budget budget;
-  private volatile long heldBytes;
-  private boolean closed;
-  private boolean awaitsClient;
+  private final Reservation held;
+
+  /** Fails the call. It is set while only the client can free this memory. */
+  private volatile @Nullable Consumer<BusyException> onEvicted;
 
   /** A read without side effects, which can be repeated. */
   public interface Read<P> {
     P read(int maxBytes) throws IOException;
   }
 
-  Claim(Budget budget) {
+  Claim(Budget budget, Reservation held) {
     this.budget = budget;
+    this.held = held;
   }
 
   public long bytes() {
-    return heldBytes;
+    return held.bytes();
   }
 
   /** Reserves more bytes, unless they do not fit or other calls already wait for as many. */
   public boolean tryReserve(long bytes) {
-    return bytes == 0 || (!budget.hasLine(heldBytes + bytes) && tryReserveFirst(bytes));
+    return bytes == 0 || (!budget.hasLine(bytes() + bytes) && tryReserveFirst(bytes));
   }
 
   private boolean tryReserveFirst(long bytes) {
-    return budget.tryReserve(heldBytes, bytes) && keep(bytes);
+    return budget.tryReserve(held, bytes);
   }
 
   boolean tryReserveEssential(long bytes) {
-    return budget.tryReserveEssential(bytes) && keep(bytes);
+    return held.tryReserveEssential(bytes);
   }
 
   /** Reserves more bytes at once, or throws a {@link BusyException}. */
@@ -71,14 +69,13 @@ public final class Claim implements AutoCloseable {
 
   /** Waits until more bytes are reserved, or throws a {@link BusyException}. */
   public void await(long bytes, BooleanSupplier isCancelled) throws InterruptedException {
-    await(bytes, WAIT_TIMEOUT, isCancelled);
+    await(bytes, Policy.RESPONSE_WAIT, isCancelled);
   }
 
   void await(long bytes, Duration timeout, BooleanSupplier isCancelled)
       throws InterruptedException {
     if (!tryReserve(bytes)) {
-      budget.await(heldBytes, bytes, timeout, isCancelled);
-      keep(bytes);
+      budget.await(held, bytes, timeout, isCancelled);
     }
   }
 
@@ -97,16 +94,16 @@ public final class Claim implements AutoCloseable {
       long spareBytes = Math.max(MIN_PAGE_BYTES, budget.freeBytes() / SPARE_PAGES);
       LongPredicate grow = hasWaited ? this::tryReserveFirst : this::tryGrowRead;
       long neededBytes;
-      try (var ignored = ReadMeter.bind(heldBytes + FREE_READ_BYTES, grow)) {
+      try (var ignored = ReadMeter.bind(bytes() + FREE_READ_BYTES, grow)) {
         P page = read.read((int) Math.min(maxBytes, spareBytes));
         neededBytes = size.applyAsLong(page);
         boolean isReserved =
-            neededBytes <= heldBytes + CallMemory.TINY_BYTES || grow.test(neededBytes - heldBytes);
+            neededBytes <= bytes() + CallMemory.TINY_BYTES || grow.test(neededBytes - bytes());
         if (isReserved && (hasWaited || mayKeepPage(neededBytes))) {
           set(neededBytes);
           return page;
         }
-        neededBytes = Math.max(neededBytes, heldBytes);
+        neededBytes = Math.max(neededBytes, bytes());
       } catch (ReadMeter.Exhausted e) {
         neededBytes = e.bytes();
       }
@@ -117,31 +114,26 @@ public final class Claim implements AutoCloseable {
   }
 
   private boolean tryGrowRead(long bytes) {
-    return heldBytes + bytes <= BRIEF_READ_BYTES
-        ? budget.tryReserveBriefly(bytes) && keep(bytes)
-        : tryReserve(bytes);
+    return bytes() + bytes <= BRIEF_READ_BYTES ? held.tryReserve(bytes) : tryReserve(bytes);
   }
 
   private boolean mayKeepPage(long bytes) {
     return bytes <= MemoryPool.SMALL_BYTES
-        || !(budget.hasLine(bytes) || budget.isFullWithout(heldBytes));
+        || !(budget.hasLine(bytes) || budget.isFullWithout(bytes()));
   }
 
   /** Counts more bytes, even beyond the limit. */
-  public synchronized void add(long bytes) {
-    set(heldBytes + bytes);
+  public void add(long bytes) {
+    held.add(bytes);
   }
 
-  public synchronized void release(long bytes) {
-    set(Math.max(0, heldBytes - bytes));
+  public void release(long bytes) {
+    held.release(bytes);
   }
 
   /** Sets the size, even beyond the limit. */
-  public synchronized void set(long bytes) {
-    if (!closed) {
-      budget.add(bytes - heldBytes);
-      heldBytes = bytes;
-    }
+  public void set(long bytes) {
+    held.set(bytes);
   }
 
   /**
@@ -149,33 +141,35 @@ public final class Claim implements AutoCloseable {
    *
    * @param evict fails the call. It runs on another thread if the client takes too long
    */
-  public synchronized void awaitClient(Consumer<BusyException> evict) {
-    if (!closed && !awaitsClient) {
-      awaitsClient = true;
-      budget.stalled.add(this, evict);
-    }
+  public void awaitClient(Consumer<BusyException> evict) {
+    onEvicted = evict;
+    budget.guard.watch(this, budget.stall);
   }
 
-  public synchronized void clientResponded() {
-    if (awaitsClient) {
-      awaitsClient = false;
-      budget.stalled.remove(this);
+  public void clientResponded() {
+    if (onEvicted != null) {
+      onEvicted = null;
+      budget.guard.unwatch(this);
     }
   }
 
   @Override
-  public synchronized void close() {
-    set(0);
-    clientResponded();
-    closed = true;
+  public long heldBytes() {
+    return onEvicted == null ? 0 : bytes();
   }
 
-  private synchronized boolean keep(long bytes) {
-    if (closed) {
-      budget.add(-bytes);
-    } else {
-      heldBytes = heldBytes + bytes;
+  @Override
+  public void evict() {
+    Consumer<BusyException> fail = onEvicted;
+    if (fail != null) {
+      BusyException reason = budget.stalled(bytes());
+      Thread.startVirtualThread(() -> fail.accept(reason)); // It may wait for the call's lock.
     }
-    return true;
+  }
+
+  @Override
+  public void close() {
+    held.close();
+    clientResponded();
   }
 }

@@ -2,8 +2,8 @@ package dev.trimaran.events.node.budget;
 
 import dev.trimaran.base.memory.HeapSizes;
 import dev.trimaran.base.memory.MemoryPool;
+import dev.trimaran.base.memory.Policy;
 import io.grpc.Context;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -15,7 +15,6 @@ import java.util.function.Supplier;
  */
 public final class PendingAppend {
 
-  private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(5);
   private static final CompletableFuture<?> DONE = CompletableFuture.completedFuture(true);
 
   /** The objects of an event, a write or a check. */
@@ -122,7 +121,7 @@ public final class PendingAppend {
 
   private void await(Claim copies, long bytes) {
     try {
-      copies.await(bytes, WRITE_TIMEOUT, Context.current()::isCancelled);
+      copies.await(bytes, Policy.REQUEST_WAIT, Context.current()::isCancelled);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw writes.busy(bytes);

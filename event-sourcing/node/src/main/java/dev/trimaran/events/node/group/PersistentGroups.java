@@ -1,6 +1,7 @@
 package dev.trimaran.events.node.group;
 
 import dev.trimaran.base.memory.MemoryPool;
+import dev.trimaran.base.memory.Policy.Part;
 import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.base.memory.Reservation;
 import dev.trimaran.events.core.group.GroupInput;
@@ -337,7 +338,7 @@ public final class PersistentGroups implements AutoCloseable {
   private void checkRoom(GroupKey key, long bytes) throws GroupException {
     MemoryPool pool = context.memory().account().pool(Purpose.EVENT_DATA);
     if (bytes > pool.availableBytes()
-        || idleMemory.bytes() + bytes > pool.allowanceBytes() / 4 * 3) {
+        || idleMemory.bytes() + bytes > Part.IDLE.of(pool.allowanceBytes())) {
       pool.countDenial();
       throw new GroupException(
           GroupException.Reason.FULL,

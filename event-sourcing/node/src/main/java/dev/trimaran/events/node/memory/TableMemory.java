@@ -3,6 +3,7 @@ package dev.trimaran.events.node.memory;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.memory.MemoryAccount;
 import dev.trimaran.base.memory.MemoryPool;
+import dev.trimaran.base.memory.Policy.Part;
 import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.base.memory.Reservation;
 import dev.trimaran.events.core.model.Growth;
@@ -81,7 +82,7 @@ public final class TableMemory {
     this.pool = account.pool(Purpose.EVENT_DATA);
     long share = account.plan().eventBytes();
     this.limitBytes = Math.max(share - BUFFER_BYTES, share / 2);
-    this.reserveBytes = account.plan().workBytes() / 8;
+    this.reserveBytes = Part.EVENT_TABLE_RESERVE.of(account.plan().workBytes());
   }
 
   /** Creates an instance with an account of its own, for use outside a running node. */

@@ -5,6 +5,7 @@ import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.codec.Decoder;
 import dev.trimaran.base.codec.Encoder;
 import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.base.memory.Policy.Part;
 import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.base.memory.Reservation;
 import dev.trimaran.base.port.Loops;
@@ -303,7 +304,8 @@ public final class EventIndex implements IndexSink {
   /** Returns whether several full segments exceed a multiple of their share of the memory. */
   private boolean hasBacklog(int multiple) {
     return backlogBytes > multiple * MIN_BACKLOG_BYTES
-        && backlogBytes > multiple * account.limitBytes(Purpose.Kind.WORK) / 16
+        && backlogBytes
+            > multiple * Part.EVENT_INDEX_BACKLOG.of(account.limitBytes(Purpose.Kind.WORK))
         && view.segments().stream().filter(MemorySegment.class::isInstance).count() > 2;
   }
 

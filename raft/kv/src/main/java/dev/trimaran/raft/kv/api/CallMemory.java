@@ -1,22 +1,31 @@
 package dev.trimaran.raft.kv.api;
 
 import com.google.protobuf.Message;
+import dev.trimaran.base.memory.Holder;
 import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.base.memory.MemoryGuard;
 import dev.trimaran.base.memory.MemoryPlan;
 import dev.trimaran.base.memory.MemoryPool;
+import dev.trimaran.base.memory.MemoryQueue;
+import dev.trimaran.base.memory.MemoryQueue.Line;
+import dev.trimaran.base.memory.Policy.Part;
 import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.base.memory.Reservation;
+import dev.trimaran.base.port.Clock;
 import dev.trimaran.raft.kv.machine.KvReader;
 import dev.trimaran.raft.kv.model.KvError;
 import dev.trimaran.raft.kv.txn.LazyMessage;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import java.util.Comparator;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,9 +34,6 @@ import org.slf4j.LoggerFactory;
  * in a {@link Hold}, and is aborted if the node needs that heap for its data.
  */
 final class CallMemory {
-
-  /** A brief excess, such as a large batch of log entries, aborts no call. */
-  private static final int MAX_EXCESS_TICKS = 3;
 
   private static final int TICKS_PER_WARNING = 300;
   private static final Logger LOG = LoggerFactory.getLogger(CallMemory.class);
@@ -39,17 +45,29 @@ final class CallMemory {
   private final QueuedResponses queued;
   private final Set<Hold> holds = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean hasWarned = new AtomicBoolean();
-  private final Set<SendWindow> windows = ConcurrentHashMap.newKeySet();
-  private long seenDenials;
-  private long ticks;
-  private int excessTicks;
+  private final MemoryGuard guard;
 
-  CallMemory(MemoryAccount account, KvReader reader) {
+  /**
+   * The lines of small, ordinary and oversized responses, so that none waits behind a larger kind.
+   */
+  private final List<Line> lines;
+
+  private long ticks;
+
+  CallMemory(MemoryAccount account, KvReader reader, Clock clock) {
     this.reader = reader;
     this.plan = account.plan();
     this.pool = account.pool(Purpose.KV_CALLS);
     this.buffers = new SendBuffers(account);
     this.queued = new QueuedResponses(reader, pool);
+    this.guard =
+        account.guard(
+            clock::nanoTime,
+            (delay, task) ->
+                CompletableFuture.delayedExecutor(
+                        delay.toNanos(), TimeUnit.NANOSECONDS, Thread::startVirtualThread)
+                    .execute(task));
+    this.lines = Stream.generate(() -> new Line(buffers.pool())).limit(3).toList();
   }
 
   MemoryPlan plan() {
@@ -60,9 +78,16 @@ final class CallMemory {
     return pool;
   }
 
-  /** Returns the open windows, which add and remove themselves. */
-  Set<SendWindow> windows() {
-    return windows;
+  MemoryGuard guard() {
+    return guard;
+  }
+
+  /** Waits for the memory of a response. */
+  MemoryQueue.Waiter await(long bytes, Duration timeout, MemoryQueue.Request request) {
+    buffers.pool().countDenial();
+    int large = bytes > Part.OVERSIZED_REPLY.of(plan.directBytes()) ? 2 : 1;
+    Line line = lines.get(bytes <= MemoryPool.SMALL_BYTES ? 0 : large);
+    return guard.await(line, bytes, timeout, request);
   }
 
   QueuedResponses queued() {
@@ -97,48 +122,26 @@ final class CallMemory {
   }
 
   /** Must be called from a single thread, several times per second. */
-  void tick(long now) {
+  void tick() {
     ticks++;
     if (ticks % TICKS_PER_WARNING == 0) {
       hasWarned.set(false);
     }
     queued.tick();
-    buffers.wake();
-    long denials = buffers.pool().denials();
-    boolean isMemoryShort = denials > seenDenials || pool.availableBytes() == 0;
-    seenDenials = denials;
-    windows.forEach(window -> window.abortIfStalled(now, isMemoryShort));
     for (Hold hold : holds) {
       if (!hold.coverFreedVersions()) {
         hold.abort(pool);
       }
     }
-    excessTicks = pool.excessBytes() > 0 ? excessTicks + 1 : 0;
-    if (excessTicks >= MAX_EXCESS_TICKS) {
-      abortLargest();
-    }
   }
 
-  private void abortLargest() {
-    record Sized(Hold hold, long bytes) {}
-    List<Sized> all =
-        holds.stream()
-            .map(hold -> new Sized(hold, hold.memory.bytes()))
-            .sorted(Comparator.comparingLong(Sized::bytes).reversed())
-            .toList();
-    long heldBytes = all.stream().mapToLong(Sized::bytes).sum();
-    long excess = Math.min(pool.excessBytes(), heldBytes - plan.workBytes() / 4);
-    for (Sized each : all) {
-      if (excess <= 0) {
-        return;
-      }
-      each.hold().abort(pool);
-      excess -= each.bytes();
-    }
+  /** Forgets the calls that no transport has canceled. */
+  void close() {
+    holds.forEach(Hold::close);
   }
 
   /** The heap of one call. This class is thread-safe. */
-  final class Hold implements AutoCloseable {
+  final class Hold implements Holder, AutoCloseable {
 
     private final Reservation memory = pool.newReservation();
     private final Consumer<Status> onAbort;
@@ -151,9 +154,9 @@ final class CallMemory {
       this.onAbort = onAbort;
     }
 
-    /** Reserves bytes, but leaves an eighth of the work share to short requests. */
+    /** Reserves bytes, but leaves a part of the work share to short requests. */
     synchronized boolean tryReserve(long bytes) {
-      long margin = plan.workBytes() / 8;
+      long margin = Part.MANY_CALLS.of(plan.workBytes());
       if (pool.usedBytes() + bytes > margin && pool.availableBytes() < bytes + margin) {
         pool.countDenial();
         return false;
@@ -162,6 +165,7 @@ final class CallMemory {
         return false;
       }
       holds.add(this);
+      guard.addBorrower(this, Purpose.KV_CALLS);
       return true;
     }
 
@@ -189,8 +193,22 @@ final class CallMemory {
     private synchronized boolean coverFreedVersions() {
       long growth =
           Math.min(maxRetainedBytes, reader.freedBytes() - initialFreedBytes) - retainedBytes;
-      retainedBytes += growth;
-      return growth == 0 || isClosed || tryReserve(growth);
+      if (growth == 0 || isClosed) {
+        return true;
+      }
+      boolean isCovered = tryReserve(growth);
+      retainedBytes += isCovered ? growth : 0;
+      return isCovered;
+    }
+
+    @Override
+    public long heldBytes() {
+      return memory.bytes();
+    }
+
+    @Override
+    public void evict() {
+      abort(pool);
     }
 
     void abort(MemoryPool exhausted) {
@@ -204,6 +222,7 @@ final class CallMemory {
     public synchronized void close() {
       isClosed = true;
       holds.remove(this);
+      guard.removeBorrower(this);
       memory.close();
     }
   }

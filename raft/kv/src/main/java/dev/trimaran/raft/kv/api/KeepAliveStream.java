@@ -121,7 +121,7 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
   private void send(LeaseKeepAliveResponse response) {
     synchronized (this) {
       pending--;
-      heap.release(RENEWAL_BYTES);
+      heap.release(Math.min(RENEWAL_BYTES, heap.bytes())); // One renewal is not covered.
       if (!closed) {
         window.send(response);
       }

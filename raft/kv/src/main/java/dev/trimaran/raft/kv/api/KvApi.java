@@ -36,6 +36,7 @@ public final class KvApi implements AutoCloseable {
   private final List<ServerServiceDefinition> definitions;
   private final EtcdMembers members;
   private final WatchService watches;
+  private final CallMemory memory;
   private final WatchHub hub;
   private final AuthLayer auth;
   private final List<Supplier<String>> statusChecks = new CopyOnWriteArrayList<>();
@@ -51,7 +52,7 @@ public final class KvApi implements AutoCloseable {
     members = new EtcdMembers(config.membership(), config.self(), machine.reader());
     KvReader reader = machine.reader();
     Proposer proposer = new Proposer(node, reader, limits);
-    CallMemory memory = new CallMemory(machine.memory(), reader);
+    memory = new CallMemory(machine.memory(), reader, clock);
     ServiceContext services =
         new ServiceContext(
             node, reader, headers, proposer, limits, members, new Authorizer(node, reader), memory);
@@ -68,7 +69,7 @@ public final class KvApi implements AutoCloseable {
     watches = new WatchService(services, hub, leader, clock);
     PhysicalCompaction physicalCompaction = new PhysicalCompaction(services);
     LeaderGuard guard = new LeaderGuard(leader);
-    ReplyMemory replies = new ReplyMemory(memory, clock);
+    ReplyMemory replies = new ReplyMemory(memory);
     KvService kv = new KvService(services, quota, physicalCompaction);
     LeaseService leaseService = new LeaseService(services, leases, quota, leader, randomness);
     LocalClient store = new LocalClient(kv, leaseService);
@@ -95,7 +96,7 @@ public final class KvApi implements AutoCloseable {
         auth::tick,
         physicalCompaction::tick,
         quota::tick,
-        () -> memory.tick(clock.nanoTime()),
+        memory::tick,
         machine::expireResults,
         watches::tick,
         () -> leader.tick(clock.nanoTime()),
@@ -219,5 +220,6 @@ public final class KvApi implements AutoCloseable {
   public void close() {
     timer.shutdownNow();
     auth.close();
+    memory.close();
   }
 }

@@ -1,8 +1,9 @@
 package dev.trimaran.raft.kv.api;
 
 import com.google.protobuf.Message;
+import dev.trimaran.base.memory.MemoryQueue;
+import dev.trimaran.base.memory.Policy;
 import dev.trimaran.base.memory.Reservation;
-import dev.trimaran.base.port.Clock;
 import dev.trimaran.raft.client.election.CampaignRequest;
 import dev.trimaran.raft.client.etcd.DeleteRangeRequest;
 import dev.trimaran.raft.client.etcd.MemberAddRequest;
@@ -22,23 +23,19 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
-import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reserves {@link SendBuffers} for the large replies of unary calls. A reply that does not fit
- * waits for memory. After the timeout, a read fails with "too many requests". That error promises
- * that the request had no effect, so a write waits longer and gets a different error.
+ * waits for memory. If the line stands still, a read fails with "too many requests". That error
+ * promises that the request had no effect, so a write waits longer and gets a different error.
  */
 final class ReplyMemory implements ServerInterceptor {
 
   /** A reply of at most this size has too few objects to count them. */
   private static final int TINY_BYTES = 256;
-
-  private static final Duration READ_TIMEOUT = Duration.ofSeconds(1);
-  private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(30);
 
   /** The requests, apart from transactions, that have an effect and can have a large reply. */
   private static final Set<Class<?>> WRITES =
@@ -54,12 +51,10 @@ final class ReplyMemory implements ServerInterceptor {
 
   private final CallMemory memory;
   private final SendBuffers buffers;
-  private final Clock clock;
 
-  ReplyMemory(CallMemory memory, Clock clock) {
+  ReplyMemory(CallMemory memory) {
     this.memory = memory;
     this.buffers = memory.buffers();
-    this.clock = clock;
   }
 
   @Override
@@ -107,6 +102,9 @@ final class ReplyMemory implements ServerInterceptor {
     /** Null until a reply needs a reservation, which most replies do not. */
     private volatile @Nullable Held held;
 
+    private volatile MemoryQueue.@Nullable Waiter waiter;
+    private volatile CallMemory.@Nullable Hold kept;
+
     /** The reply that did not fit, until the service closes the call. */
     private @Nullable R delayed;
 
@@ -135,14 +133,19 @@ final class ReplyMemory implements ServerInterceptor {
           && !(message instanceof LazyMessage)) {
         return true;
       }
+      boolean needsBuffers = bytes > SendBuffers.FREE_BYTES;
+      // An attempt in the queue must not release anything, or it would wake the queue again.
+      if (needsBuffers && !buffers.hasRoom(bytes)) {
+        return false;
+      }
       Held current = held();
       Reservation heap = current.heap();
       if (heapBytes > ResultBudget.FREE_BYTES
           && !(isWrite ? heap.tryReserveEssential(heapBytes) : heap.tryReserve(heapBytes))) {
         return false;
       }
-      if (bytes > SendBuffers.FREE_BYTES && !buffers.tryReserve(current.buffers(), bytes)) {
-        heap.release(heapBytes);
+      if (needsBuffers && !buffers.tryReserve(current.buffers(), bytes)) {
+        heap.set(0);
         return false;
       }
       // A lazy response refers to whole versions, even if it contains only their keys.
@@ -177,26 +180,57 @@ final class ReplyMemory implements ServerInterceptor {
         super.close(status, trailers);
         return;
       }
-      CallMemory.Hold hold = memory.hold(reason -> isAbandoned = true);
+      CallMemory.Hold hold = memory.hold(reason -> giveUp());
+      kept = hold;
       if (isAbandoned) {
         super.close(Status.CANCELLED, trailers);
       } else if (hold.tryKeep((Message) reply)) {
-        retry(reply, hold, clock.nanoTime() + (isWrite ? WRITE_TIMEOUT : READ_TIMEOUT).toNanos());
+        waiter =
+            memory.await(
+                ((Message) reply).getSerializedSize(),
+                isWrite ? Policy.RESPONSE_WAIT : Policy.REQUEST_WAIT,
+                new Delayed(reply, hold));
       } else {
         fail();
       }
     }
 
-    private void retry(R reply, CallMemory.Hold hold, long deadline) {
-      if (!isAbandoned && tryReserve(reply)) {
+    private final class Delayed implements MemoryQueue.Request {
+      private final R reply;
+      private final CallMemory.Hold hold;
+
+      Delayed(R reply, CallMemory.Hold hold) {
+        this.reply = reply;
+        this.hold = hold;
+      }
+
+      @Override
+      public boolean tryGrant(boolean isLastAttempt) {
+        return isAbandoned || tryReserve(reply);
+      }
+
+      /** Encoding a large reply takes too long for the guard's thread. */
+      @Override
+      public void decided(boolean isGranted) {
         hold.close();
-        super.sendMessage(reply);
-        super.close(Status.OK, new Metadata());
-      } else if (isAbandoned || clock.nanoTime() - deadline >= 0) {
+        Thread.startVirtualThread(
+            isGranted && !isAbandoned ? () -> finish(reply) : CountedCall.this::fail);
+      }
+    }
+
+    private void finish(R reply) {
+      super.sendMessage(reply);
+      super.close(Status.OK, new Metadata());
+    }
+
+    /** Discards a delayed reply. */
+    private void giveUp() {
+      isAbandoned = true;
+      MemoryQueue.Waiter waiting = waiter;
+      CallMemory.Hold hold = kept;
+      if (waiting != null && hold != null && waiting.cancel()) {
         hold.close();
         fail();
-      } else {
-        buffers.await(() -> retry(reply, hold, deadline));
       }
     }
 
@@ -207,17 +241,12 @@ final class ReplyMemory implements ServerInterceptor {
     }
 
     void release() {
-      isAbandoned = true;
+      giveUp();
       Held current = held;
-      if (current == null) {
-        return;
-      }
-      boolean hadMemory = current.buffers().bytes() > 0;
-      current.buffers().close();
-      current.heap().close();
-      current.isReleased().set(true);
-      if (hadMemory) {
-        buffers.wake();
+      if (current != null) {
+        current.buffers().close();
+        current.heap().close();
+        current.isReleased().set(true);
       }
     }
   }

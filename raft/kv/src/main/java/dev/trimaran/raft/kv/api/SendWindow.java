@@ -1,13 +1,16 @@
 package dev.trimaran.raft.kv.api;
 
 import com.google.protobuf.Message;
+import dev.trimaran.base.memory.Holder;
+import dev.trimaran.base.memory.MemoryQueue;
+import dev.trimaran.base.memory.Policy;
 import dev.trimaran.base.memory.Reservation;
 import dev.trimaran.raft.kv.txn.LazyMessage;
 import dev.trimaran.raft.kv.txn.ResultBudget;
 import io.grpc.stub.ServerCallStreamObserver;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the unsent messages of one stream. A transport reports only whether its queue is below a
@@ -16,7 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * <p>The callers must send one message at a time. This object's lock is never held while the
  * transport or the service is called.
  */
-final class SendWindow implements AutoCloseable {
+final class SendWindow implements Holder, MemoryQueue.Request, AutoCloseable {
 
   /** A stream with this many unsent bytes must wait until its client has read them. */
   private static final int MAX_UNSENT_BYTES = 256 << 10;
@@ -26,9 +29,6 @@ final class SendWindow implements AutoCloseable {
 
   /** The heap that a transport needs for each queued message. */
   private static final int MESSAGE_OVERHEAD_BYTES = 256;
-
-  /** For how long a client may leave messages unread while other calls need their memory. */
-  static final Duration STALL_TIMEOUT = Duration.ofSeconds(15);
 
   private final ServerCallStreamObserver<?> client;
   private final CallMemory memory;
@@ -43,16 +43,17 @@ final class SendWindow implements AutoCloseable {
   /** The heap that was last denied, or 0. */
   private volatile long neededHeapBytes;
 
+  /** The size of the messages that were last denied. */
+  private volatile long neededBytes;
+
+  private volatile MemoryQueue.@Nullable Waiter waiter;
+
   private record Totals(long bytes, long heapBytes) {}
 
   /** What the transport has received, and what it has written: {@code written <= sent}. */
   private volatile Totals sent = new Totals(0, 0);
 
   private volatile Totals written = sent;
-
-  // Only the thread that calls abortIfStalled uses these fields.
-  private long checkedPosition = -1;
-  private long progressNanos;
 
   /**
    * Must be called on the gRPC handler's thread.
@@ -72,12 +73,10 @@ final class SendWindow implements AutoCloseable {
     this.onRoom = onRoom;
     this.buffers = memory.buffers().pool().newReservation();
     this.heap = memory.pool().newReservation();
-    memory.windows().add(this);
     client.setOnReadyThreshold(1);
     client.setOnReadyHandler(() -> {
       releaseWritten();
-      if (wasFull) {
-        wasFull = false;
+      if (mayResume()) {
         onRoom.run();
       }
     });
@@ -87,15 +86,18 @@ final class SendWindow implements AutoCloseable {
     if (!isOpen()) {
       return false;
     }
-    boolean hasRoom =
-        (isFree(bytes) || memory.buffers().hasRoom(bytes))
-            && (bytes == 0
-                || neededHeapBytes == 0
-                || neededHeapBytes <= memory.pool().availableBytes());
+    boolean hasRoom = fits(bytes);
     if (!hasRoom) {
-      awaitMemory();
+      awaitMemory(bytes);
     }
     return hasRoom;
+  }
+
+  private boolean fits(long bytes) {
+    return (isFree(bytes) || memory.buffers().hasRoom(bytes))
+        && (bytes == 0
+            || neededHeapBytes == 0
+            || neededHeapBytes <= memory.pool().availableBytes());
   }
 
   private boolean isOpen() {
@@ -118,15 +120,24 @@ final class SendWindow implements AutoCloseable {
     return bytes <= SendBuffers.FREE_BYTES && heap.bytes() == 0;
   }
 
-  private void awaitMemory() {
+  private void awaitMemory(long bytes) {
+    neededBytes = bytes;
     if (!isClosed && !isWaiting.getAndSet(true)) {
-      memory
-          .buffers()
-          .await(() -> {
-            isWaiting.set(false);
-            onRoom.run();
-          });
+      waiter = memory.await(bytes, Policy.RESPONSE_WAIT, this);
     }
+  }
+
+  /** The service reserves the memory itself, when it sends again. */
+  @Override
+  public boolean tryGrant(boolean isLastAttempt) {
+    return isClosed || fits(neededBytes);
+  }
+
+  /** A stream never fails for waiting. After a timeout, its next attempt joins the line again. */
+  @Override
+  public void decided(boolean isGranted) {
+    isWaiting.set(false);
+    Thread.startVirtualThread(onRoom);
   }
 
   /** Sends all messages, or returns false and sends none. */
@@ -141,7 +152,7 @@ final class SendWindow implements AutoCloseable {
       heapBytes += MESSAGE_OVERHEAD_BYTES + LazyMessage.heapBytes(message);
     }
     if (!tryReserve(bytes, heapBytes)) {
-      awaitMemory();
+      awaitMemory(bytes);
       return false;
     }
     if (bytes > SendBuffers.FREE_BYTES) {
@@ -182,12 +193,24 @@ final class SendWindow implements AutoCloseable {
     messages.forEach(message -> Replies.send(client, message));
     Totals before = sent;
     sent = new Totals(before.bytes() + bytes, before.heapBytes() + heapBytes);
-    if (releaseWritten() && wasFull) {
+    if (!releaseWritten()) {
+      memory.guard().watch(this, Policy.Stall.KV_STREAM);
+    } else if (mayResume()) {
       // The handler may have run before this message was counted.
-      wasFull = false;
-      awaitMemory();
-      memory.buffers().wake();
+      Thread.startVirtualThread(onRoom);
     }
+  }
+
+  /** A tiny message needs no memory once the queue is empty, so its stream leaves the line. */
+  private boolean mayResume() {
+    MemoryQueue.Waiter waiting = waiter;
+    if (isWaiting.get() && waiting != null && isFree(neededBytes) && waiting.cancel()) {
+      isWaiting.set(false);
+    } else if (!wasFull) {
+      return false;
+    }
+    wasFull = false;
+    return true;
   }
 
   /** Releases the memory of the sent messages, and returns true, if the queue is empty. */
@@ -203,30 +226,36 @@ final class SendWindow implements AutoCloseable {
         written = upTo;
       }
     }
-    memory.buffers().wake();
     return true;
   }
 
-  /**
-   * Called periodically. The transport discards the queue of an aborted stream that is not read.
-   */
-  void abortIfStalled(long now, boolean isMemoryShort) {
-    long position = written.heapBytes();
-    if (position != checkedPosition || buffers.bytes() + heap.bytes() <= SendBuffers.FREE_BYTES) {
-      checkedPosition = position;
-      progressNanos = now;
-    } else if (isMemoryShort && now - progressNanos >= STALL_TIMEOUT.toNanos()) {
-      hold.abort(memory.buffers().pool());
-    }
+  @Override
+  public long heldBytes() {
+    long bytes = buffers.bytes() + heap.bytes();
+    return bytes > SendBuffers.FREE_BYTES ? bytes : 0;
+  }
+
+  @Override
+  public long progress() {
+    return written.heapBytes();
+  }
+
+  /** The transport discards the queue of an aborted stream that is not read. */
+  @Override
+  public void evict() {
+    hold.abort(memory.buffers().pool());
   }
 
   /** Call this when the transport has finished or canceled the stream. */
   @Override
   public void close() {
     isClosed = true;
-    memory.windows().remove(this);
+    memory.guard().unwatch(this);
+    MemoryQueue.Waiter waiting = waiter;
+    if (waiting != null) {
+      waiting.cancel();
+    }
     buffers.close();
     heap.close();
-    memory.buffers().wake();
   }
 }

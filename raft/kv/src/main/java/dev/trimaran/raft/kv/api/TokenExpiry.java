@@ -1,6 +1,7 @@
 package dev.trimaran.raft.kv.api;
 
 import dev.trimaran.base.memory.MemoryPlan;
+import dev.trimaran.base.memory.Policy.Part;
 import dev.trimaran.base.port.Clock;
 import java.time.Duration;
 import java.util.Map;
@@ -36,7 +37,7 @@ final class TokenExpiry {
 
   /** Returns how many tokens fit into a thirty-second of the work share. */
   static int maxTokens(MemoryPlan plan) {
-    return (int) Math.min(MAX_TOKENS, plan.workBytes() / 32 / TOKEN_BYTES);
+    return (int) Math.min(MAX_TOKENS, Part.KV_TOKENS.of(plan.workBytes()) / TOKEN_BYTES);
   }
 
   /** Records a use of a verified token. Returns false if the token has expired. */

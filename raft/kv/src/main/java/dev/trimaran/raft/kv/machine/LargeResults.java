@@ -2,6 +2,7 @@ package dev.trimaran.raft.kv.machine;
 
 import dev.trimaran.base.memory.MemoryAccount;
 import dev.trimaran.base.memory.MemoryPool;
+import dev.trimaran.base.memory.Policy.Part;
 import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.base.memory.Reservation;
 import dev.trimaran.raft.kv.mvcc.MvccStore;
@@ -53,7 +54,7 @@ final class LargeResults {
     this.store = store;
     this.pool = memory.pool(Purpose.KV_CALLS);
     this.maxMessageBytes = ResultBudget.maxMessageBytes(memory.plan());
-    this.guaranteedBytes = memory.plan().workBytes() / 8;
+    this.guaranteedBytes = Part.KV_RESULTS.of(memory.plan().workBytes());
   }
 
   /** Applies a write, and returns its result, which has no response if that did not fit. */

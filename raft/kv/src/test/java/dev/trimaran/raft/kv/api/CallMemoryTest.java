@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.trimaran.base.memory.MemoryPool;
+import dev.trimaran.base.memory.Policy;
 import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.base.memory.Reservation;
 import dev.trimaran.raft.client.etcd.CompactionRequest;
@@ -148,7 +149,7 @@ class CallMemoryTest {
     Await.until(
         "a timeout",
         () -> {
-          fixture.pass(SendWindow.STALL_TIMEOUT);
+          fixture.pass(Policy.Stall.KV_STREAM.timeout(0));
           return condition.getAsBoolean();
         });
   }
@@ -253,7 +254,7 @@ class CallMemoryTest {
   @Test
   void aStalledWatchIsClosedWhenOthersNeedItsMemory() {
     var watches = watchesWithUnreadEvents();
-    passTimeUntil(() -> fixture.api.watchCounts()[0] <= 4);
+    passTimeUntil(() -> fixture.api.watchCounts()[0] <= 6);
     assertThat(watches.getFirst().end().getCode()).isEqualTo(Status.Code.UNAVAILABLE);
     watches.forEach(watch -> watch.call.request(1));
     assertThat(watches.getLast().next().getEventsCount()).isOne();

@@ -2,6 +2,7 @@ package dev.trimaran.raft.kv.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.io.SystemClock;
 import dev.trimaran.raft.client.etcd.KVGrpc;
 import dev.trimaran.raft.client.etcd.RangeRequest;
 import dev.trimaran.raft.client.etcd.RangeResponse;
@@ -41,7 +42,8 @@ class DeniedCallsTest {
               fixture.machine.watches(),
               new LeaderMonitor(fixture.node, limits, 0),
               new Authorizer(fixture.node, fixture.machine.reader()),
-              new CallMemory(fixture.machine.memory(), fixture.machine.reader()));
+              new CallMemory(
+                  fixture.machine.memory(), fixture.machine.reader(), new SystemClock()));
       var method =
           KVGrpc.getRangeMethod().toBuilder().setFullMethodName("etcdserverpb.KV/New").build();
       ServerCalls.UnaryMethod<RangeRequest, RangeResponse> handler =

@@ -3,6 +3,7 @@ package dev.trimaran.raft.kv.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.trimaran.io.SystemClock;
 import dev.trimaran.raft.client.etcd.KVGrpc;
 import dev.trimaran.raft.client.etcd.MaintenanceGrpc;
 import dev.trimaran.raft.client.etcd.PutRequest;
@@ -65,7 +66,7 @@ class SnapshotDownloadsTest {
             limits,
             fixture.api.members(),
             new Authorizer(fixture.node, fixture.machine.reader()),
-            new CallMemory(fixture.machine.memory(), fixture.machine.reader())),
+            new CallMemory(fixture.machine.memory(), fixture.machine.reader(), new SystemClock())),
         new EtcdVersion("3.6.14"),
         stallTimeout);
   }

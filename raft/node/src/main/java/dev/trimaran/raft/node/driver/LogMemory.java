@@ -2,6 +2,7 @@ package dev.trimaran.raft.node.driver;
 
 import dev.trimaran.base.memory.MemoryAccount;
 import dev.trimaran.base.memory.MemoryPool;
+import dev.trimaran.base.memory.Policy.Part;
 import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.base.memory.Reservation;
 import dev.trimaran.raft.core.model.Entry;
@@ -59,8 +60,8 @@ final class LogMemory implements AutoCloseable {
 
   /** The minimum keeps snapshots infrequent while clients hold all other memory. */
   void updateTarget() {
-    long minimum = account.limitBytes(Purpose.Kind.WORK) / 10;
-    targetBytes = Math.max(minimum, (reservation.bytes() + pool.availableBytes()) / 4);
+    long minimum = Part.MIN_RAFT_LOG.of(account.limitBytes(Purpose.Kind.WORK));
+    targetBytes = Math.max(minimum, Part.RAFT_LOG.of(reservation.bytes() + pool.availableBytes()));
   }
 
   boolean needsSnapshot(View view) {
