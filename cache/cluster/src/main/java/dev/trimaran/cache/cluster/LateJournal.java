@@ -36,8 +36,8 @@ final class LateJournal implements Journal {
   }
 
   @Override
-  public void admit(CommandSpec spec, Arguments request) {
-    units().admit(spec, request);
+  public void admit(long bytes, boolean growsData) {
+    units().admit(bytes, growsData);
   }
 
   @Override

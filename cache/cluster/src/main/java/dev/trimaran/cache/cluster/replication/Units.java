@@ -89,10 +89,10 @@ public final class Units implements Journal {
   }
 
   @Override
-  public void admit(CommandSpec spec, Arguments request) {
-    snapshots.admit(spec, request);
+  public void admit(long requestBytes, boolean growsData) {
+    snapshots.admit(requestBytes, growsData);
     isWriting = true;
-    long bytes = (long) firstUnit.length() + request.span();
+    long bytes = firstUnit.length() + requestBytes;
     if (bytes <= ReplicationMemory.SMALL_BYTES || current == null) {
       return;
     }

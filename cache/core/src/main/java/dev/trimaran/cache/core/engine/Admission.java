@@ -9,11 +9,13 @@ import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.store.keyspace.Databases;
 import dev.trimaran.cache.core.store.packed.Bytes;
 import dev.trimaran.cache.core.store.packed.ValueLimits;
+import java.util.List;
 import java.util.Set;
 
 /**
- * Checks the heap before each command, also inside a transaction or a script. A rejected command is
- * not journaled, so replicas and replays have the same outcome without any check.
+ * Checks the heap before each command, also inside a script. A rejected command is not journaled,
+ * so replicas and replays have the same outcome without any check. A transaction cannot be rolled
+ * back, so all that its requests determine is checked once, before its first command.
  *
  * <ol>
  *   <li>The memory that grows with the request must fit: the stored form of the arguments, their
@@ -36,6 +38,24 @@ final class Admission {
           ("hexpire hexpireat hgetex hpexpire hpexpireat pfdebug rename renamenx smove softexpire"
                   + " softexpireat xautoclaim xclaim xreadgroup")
               .split(" "));
+
+  /** The commands with the flag {@code denyoom} that store little more than their arguments. */
+  private static final Set<String> PLAIN =
+      Set.of(
+          ("append decr decrby geoadd getset hincrby hincrbyfloat hmset hset hsetex hsetnx incr"
+                  + " incrby incrbyfloat linsert lpush lpushx lset mset msetnx psetex rpush rpushx"
+                  + " sadd set setex setnx xadd zadd zincrby")
+              .split(" "));
+
+  /** The overhead of a new entry. */
+  private static final int ENTRY_BYTES = 64;
+
+  /** Where a command runs. A blocked request that resumes counts as {@code NESTED}. */
+  enum Scope {
+    REQUEST,
+    TRANSACTION,
+    NESTED
+  }
 
   /** The peak memory of a command, as copies of its arguments plus bytes for each argument. */
   private record Cost(int copies, int argumentBytes) {}
@@ -63,24 +83,48 @@ final class Admission {
     journaledBytes += recordBytes(record);
   }
 
+  /** Throws the {@code OOM} error if a transaction, whose entries have room, must not start. */
+  void check(List<Client.Queued> queue, Journal journal) {
+    long storedBytes = 0;
+    long temporaryBytes = 0;
+    long recordBytes = 0;
+    for (Client.Queued each : queue) {
+      Arguments request = each.request();
+      temporaryBytes = Math.max(temporaryBytes, estimate(each.spec(), request));
+      recordBytes += each.spec().is(Flag.WRITE) ? recordBytes(request) : 0;
+      if (each.spec().is(Flag.DENYOOM)) {
+        long overhead = (long) cost(each.spec(), request).argumentBytes * request.count();
+        storedBytes += ENTRY_BYTES + request.span() + overhead;
+      }
+    }
+    if (recordBytes > 0) {
+      journal.admit(recordBytes, storedBytes > 0);
+    }
+    limits.checkRoom(storedBytes + temporaryBytes + limits.journalCopies() * recordBytes);
+    limits.checkReplicas(storedBytes > 0 ? storedBytes + temporaryBytes : 0);
+  }
+
   /** Throws the {@code OOM} error if the command must not start. */
-  void check(CommandSpec spec, Call call, boolean isNested) {
-    if (!isNested) {
+  void check(CommandSpec spec, Call call, Scope scope) {
+    if (scope == Scope.REQUEST) {
       journaledBytes = 0;
       initialBytes = databases.usedBytes();
     }
-    limits.requestGrowth(isNested ? databases.usedBytes() - initialBytes : 0);
+    boolean isUnforeseen =
+        scope == Scope.NESTED || (scope == Scope.TRANSACTION && !PLAIN.contains(spec.name()));
+    limits.requestGrowth(isUnforeseen ? databases.usedBytes() - initialBytes : 0);
     if (spec.is(Flag.DENYOOM)) {
       call.expectInsertion();
       limits.checkReplicas(0);
-      if (isNested && isOverdrawn()) {
+      if (isUnforeseen && isOverdrawn()) {
         throw overdrawn();
       }
     } else if (spec.is(Flag.WRITE) && isOverdrawn() && GROWING.contains(spec.name())) {
       throw overdrawn();
     }
     Arguments request = call.arguments();
-    if (journaledBytes + request.span() + request.count() > SMALL_BYTES) {
+    if (journaledBytes + request.span() + request.count() > SMALL_BYTES
+        && scope != Scope.TRANSACTION) {
       // The request of a script is in no client's buffer, so it has not been counted yet.
       long scriptBytes = call.session().inScript() ? request.span() : 0;
       long bytes = estimate(spec, request);

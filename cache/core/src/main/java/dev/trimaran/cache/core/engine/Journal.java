@@ -36,10 +36,12 @@ public interface Journal {
   void end();
 
   /**
-   * Called before a client's write command runs. Throws the error reply if there is no memory to
-   * record the command.
+   * Called before a client's write command or transaction runs. Throws the error reply if there is
+   * no memory to record it.
+   *
+   * @param growsData whether the store may need as much again
    */
-  default void admit(CommandSpec spec, Arguments request) {}
+  default void admit(long bytes, boolean growsData) {}
 
   /** Called before each execution of a write command, while its keys are still unchanged. */
   default void beforeChange(CommandSpec spec, int database, Arguments request) {}

@@ -7,6 +7,7 @@ import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.commands.spec.Effects;
 import dev.trimaran.cache.core.commands.spec.Flag;
 import dev.trimaran.cache.core.commands.tracking.Tracking;
+import dev.trimaran.cache.core.engine.Admission.Scope;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.ClientMemoryErrors;
 import dev.trimaran.cache.core.model.CommandErrors;
@@ -85,11 +86,25 @@ final class Runner {
     }
   }
 
+  /** Throws the {@code OOM} error if a transaction must not start. */
+  void admit(List<Client.Queued> transaction) {
+    admission.check(transaction, journal);
+  }
+
+  private Scope scope(Client client) {
+    if (depth == 0) {
+      return Scope.REQUEST;
+    }
+    return client.session.inScript() ? Scope.NESTED : Scope.TRANSACTION;
+  }
+
   private void runAndJournal(
       Client client, CommandSpec spec, Arguments request, Reply reply, boolean mayBlock) {
     Call call = calls[depth];
     if (spec.is(Flag.WRITE)) {
-      journal.admit(spec, request);
+      if (scope(client) != Scope.TRANSACTION) {
+        journal.admit(request.span(), spec.is(Flag.DENYOOM));
+      }
       journal.beforeChange(spec, client.session.database(), request);
     }
     int mark = beginReply(spec, reply);
@@ -168,7 +183,7 @@ final class Runner {
   private void runTimed(Client client, CommandSpec spec, Call call) {
     Session session = call.session();
     try {
-      admission.check(spec, call, depth > 0);
+      admission.check(spec, call, scope(client));
     } catch (CommandException error) {
       spec.stats().recordRejection();
       throw error;
@@ -241,7 +256,7 @@ final class Runner {
       // The user may have lost its permissions while the request was blocked.
       users.check(client.session, waiting.spec(), waiting.request(), databases.now());
       retryCall.begin(client.session, waiting.request(), reply, true);
-      admission.check(waiting.spec(), retryCall, true);
+      admission.check(waiting.spec(), retryCall, Scope.NESTED);
       waiting.onChange().run(retryCall);
     } catch (CommandException error) {
       discardIfOverflowed(client, waiting.spec(), reply, mark);

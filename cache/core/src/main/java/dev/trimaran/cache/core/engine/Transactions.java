@@ -108,8 +108,14 @@ final class Transactions {
       reply.nilArray();
       return;
     }
-    reply.array(queue.size());
     client.session.budget().add(queuedBytes); // The requests stay in memory while they run.
+    try {
+      engine.runner().admit(queue);
+    } catch (CommandException reason) {
+      client.session.budget().add(-queuedBytes);
+      throw abort(client, engine.watches(), reason);
+    }
+    reply.array(queue.size());
     engine.journal().begin();
     for (Client.Queued queued : queue) {
       runQueued(client, queued, reply);

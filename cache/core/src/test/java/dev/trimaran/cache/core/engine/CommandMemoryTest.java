@@ -25,6 +25,7 @@ final class CommandMemoryTest {
 
   private static final String PADDING = "x".repeat(5000);
   private static final int ELEMENTS = 300;
+  private static final int ROWS = 900;
 
   private final EngineHarness node = new EngineHarness();
   private final EngineHarness.User user = node.user();
@@ -178,6 +179,36 @@ final class CommandMemoryTest {
     hasRoom = false;
     assertThat(user.run("EXEC")).matches("\\*3 \\+OK -OOM .* \\+OK");
     assertThat(node.journalled).containsExactly("begin", "SET a 1", "SET c 1", "end");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aTransactionOfPlainWritesThatDoesNotFitHasNoEffect(boolean isReplicaFull) {
+    hasRoom = true;
+    String before = digest();
+    queueReplacementOfList();
+    hasRoom = isReplicaFull;
+    node.limits.replicas(bytes -> !isReplicaFull);
+    assertThat(user.run("EXEC")).startsWith("-EXECABORT").contains("OOM");
+    assertThat(digest()).isEqualTo(before);
+    assertThat(node.journalled).isEmpty();
+  }
+
+  @Test
+  void anAdmittedTransactionOfPlainWritesIsNotCheckedAgain() {
+    hasRoom = true;
+    queueReplacementOfList();
+    node.limits.clientLimit(8 << 20, bytes -> node.journalled.isEmpty());
+    node.limits.replicas(bytes -> node.journalled.isEmpty());
+    assertThat(user.run("EXEC")).doesNotContain("OOM");
+    assertThat(user.run("LLEN list")).isEqualTo(":" + ROWS);
+  }
+
+  private void queueReplacementOfList() {
+    List.of("MULTI", "DEL list").forEach(user::run);
+    for (int i = 0; i < ROWS; i++) {
+      user.run("RPUSH list " + PADDING);
+    }
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.trimaran.cache.node.persistence;
 
 import dev.trimaran.base.memory.MemoryAccount;
 import dev.trimaran.base.memory.MemoryPool;
+import dev.trimaran.base.memory.Policy.Part;
 import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.base.memory.Reservation;
 import dev.trimaran.cache.core.model.CommandException;
@@ -43,7 +44,8 @@ public final class WriteBuffers {
   /** Returns the memory for replication and persistence: at least a quarter of the work share. */
   public static long budgetBytes(MemoryAccount account) {
     return Math.max(
-        account.plan().workBytes() / 4, account.pool(Purpose.CACHE_REPLICATION).allowanceBytes());
+        Part.CACHE_WRITE_BUFFERS.of(account.plan().workBytes()),
+        account.pool(Purpose.CACHE_REPLICATION).allowanceBytes());
   }
 
   /** Counts bytes that were appended to the log or, if negative, that have been written. */
@@ -77,7 +79,7 @@ public final class WriteBuffers {
    * @param growsData whether the store may need as much again. Other commands, such as deletions,
    *     may use the account's reserve.
    */
-  public void admit(int requestBytes, boolean growsData) {
+  public void admit(long requestBytes, boolean growsData) {
     if (!exceedsLogLimit(logBytes + requestBytes)) {
       return;
     }

@@ -1,7 +1,6 @@
 package dev.trimaran.cache.node.shell;
 
 import dev.trimaran.cache.core.commands.spec.CommandSpec;
-import dev.trimaran.cache.core.commands.spec.Flag;
 import dev.trimaran.cache.core.engine.Journal;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.store.keyspace.Databases;
@@ -27,9 +26,9 @@ final class PersistenceJournal implements Journal {
   }
 
   @Override
-  public void admit(CommandSpec spec, Arguments request) {
+  public void admit(long bytes, boolean growsData) {
     if (persistence != null && persistence.isLogging()) {
-      persistence.buffers().admit(request.span(), spec.is(Flag.DENYOOM));
+      persistence.buffers().admit(bytes, growsData);
     }
   }
 
