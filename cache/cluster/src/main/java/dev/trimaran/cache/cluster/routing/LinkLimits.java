@@ -26,6 +26,11 @@ final class LinkLimits {
     return bytes <= ClientBudget.SMALL_BYTES || budget.hasRoom(COPIES * bytes);
   }
 
+  /** A reply needs only its copy in the link, which is divided into frames as it is sent. */
+  static boolean hasRoomForReply(ClientBudget budget, long bytes) {
+    return bytes <= ClientBudget.SMALL_BYTES || budget.hasRoom(bytes);
+  }
+
   /** Returns whether a peer has memory to receive a message of this size. */
   static boolean canReceive(Peer peer, long bytes) {
     if (bytes <= MAX_UNCHECKED_BYTES || peer.isSelf() || peer.isLost()) {

@@ -263,7 +263,7 @@ final class ProxyClient extends RoutedClient {
 
   private void send(Reply answer, boolean mayHaveWritten) {
     if (answer.hasOverflowed()
-        || !LinkLimits.hasRoom(router.budget, answer.length())
+        || !LinkLimits.hasRoomForReply(router.budget, answer.length())
         || !LinkLimits.canReceive(origin, answer.length())) {
       answer.clear();
       answer.refused(ClientMemoryErrors.ofReply(mayHaveWritten));

@@ -156,6 +156,18 @@ final class ReplicationMemoryTest {
   }
 
   @Test
+  void aForwardedReplyNeedsRoomForOnlyOneCopy() {
+    shrink(primary);
+    write("APPEND", 2);
+    String value = story.ask(story.at(primary), "GET k");
+    try (var others = cluster.cache(primary).memory.pool(Purpose.KV_CALLS).newReservation()) {
+      others.add(pool(primary).availableBytes() + backlogBytes(primary) - 5 * MIB);
+      story.run(2000);
+      assertThat(story.ask(story.at(replica), "GET k").length()).isEqualTo(value.length());
+    }
+  }
+
+  @Test
   void noPartOfASplitRequestRunsIfAPrimaryCannotReceiveItsPart() {
     Scenario sharded = new Scenario(16);
     String small = sharded.primary("k");
