@@ -23,6 +23,9 @@ public final class MemoryPool {
   /** The maximum size of a small reservation. */
   public static final int SMALL_BYTES = 64 << 10;
 
+  /** Up to this size, the number of calls bounds the memory of their messages. */
+  public static final int TINY_BYTES = 8 << 10;
+
   private static final long RECLAIMABLE_POOLS =
       Arrays.stream(Purpose.values()).filter(each -> each.kind() == Kind.RECLAIMABLE).count();
 
@@ -93,6 +96,10 @@ public final class MemoryPool {
   /** Marks used bytes as part of a large message, or unmarks them if the number is negative. */
   public void markLarge(long bytes) {
     largeBytes.addAndGet(bytes);
+  }
+
+  public long largeBytes() {
+    return largeBytes.get();
   }
 
   /** Returns the used bytes that no holder has {@linkplain #markLarge marked as large}. */

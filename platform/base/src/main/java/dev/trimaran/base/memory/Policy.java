@@ -121,6 +121,8 @@ public final class Policy {
     /** What idle connections of the cache, or idle persistent subscriptions, may have. */
     IDLE(3, 4),
     RAFT_LOG(1, 4),
+    /** The same while a follower receives a snapshot, and will need the entries after it. */
+    RAFT_LOG_FOR_FOLLOWER(2, 5),
     EVENT_PAGES(1, 3),
     EVENT_LINK_TARGETS(1, 4),
     EVENT_RESPONSES(1, 2),
@@ -136,6 +138,8 @@ public final class Policy {
     OVERSIZED_REPLY(1, 2),
     /** What other messages may use meanwhile. */
     BESIDE_OVERSIZED_REPLY(1, 8),
+    /** What the waiting requests of one connection may have sent. */
+    WAITING_INPUT(1, 4),
     CACHE_UNSENT_REPLIES(1, 32),
 
     // Of the heap:

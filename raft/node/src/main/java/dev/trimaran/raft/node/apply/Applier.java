@@ -125,6 +125,8 @@ public final class Applier implements Poller {
    */
   private volatile long appliedFromLog;
 
+  private volatile boolean postponesSnapshots;
+
   public Applier(ReplicatedState machine, NodeContext context, Listener listener) {
     this.machine = machine;
     this.disk = context.world().disk();
@@ -135,6 +137,11 @@ public final class Applier implements Poller {
     this.failures = context.failures();
     this.listener = listener;
     this.applied = machine.index();
+  }
+
+  /** Suspends or resumes the policy's snapshots. {@link #takeSnapshot} is not affected. */
+  public void postponeSnapshots(boolean postpones) {
+    postponesSnapshots = postpones;
   }
 
   public Inbox<Work> inbox() {
@@ -383,7 +390,9 @@ public final class Applier implements Poller {
         entriesSinceSnapshot >= policy.everyEntries()
             || bytesSinceSnapshot >= policy.everyLogBytes();
     long last = machine.snapshotBytes();
-    return due && (last <= SMALL_SNAPSHOT_BYTES || bytesSinceSnapshot >= last);
+    return due
+        && !postponesSnapshots
+        && (last <= SMALL_SNAPSHOT_BYTES || bytesSinceSnapshot >= last);
   }
 
   private void restore(Restore restore) {

@@ -58,6 +58,7 @@ public final class Driver implements Poller {
   private static final int MAX_INLINE_ENTRIES = 1024;
 
   private final NodeContext context;
+  private final SnapshotTransfers transfers = new SnapshotTransfers();
   private final Consensus core;
   private final Components components;
   private final GracefulShutdown shutdown;
@@ -440,7 +441,9 @@ public final class Driver implements Poller {
 
   private void freeMemory() {
     components.delayed().expire(context.world().clock().nanoTime());
-    components.logMemory().updateTarget();
+    boolean isSending = transfers.isActive(context.world().clock().nanoTime());
+    components.applier().postponeSnapshots(isSending);
+    components.logMemory().updateTarget(isSending);
     // A snapshot fails if the disk is full, so the next attempt waits for the check of the space.
     boolean mayStart =
         earlySnapshot.isCompletedExceptionally()
@@ -531,7 +534,10 @@ public final class Driver implements Poller {
       case Effect.ReadRefused e -> context.reads().refused(e.id());
       case Effect.ProposalsRefused e -> context.proposals().onRejected(e.ids(), e.why());
       case Effect.TransferEnded e -> shutdown.transferEnded(e.id(), e.failure());
-      case Effect.ReadSnapshotChunk e -> components.snapshots().read(e);
+      case Effect.ReadSnapshotChunk e -> {
+        transfers.onRequest(e, context.world().clock().nanoTime());
+        components.snapshots().read(e);
+      }
       case Effect.WriteSnapshotChunk e -> components.snapshots().write(e);
       case Effect.InstallSnapshot e -> components.snapshots().install(e.meta());
       case Effect.ReadEntries e -> components.feed().read(e);

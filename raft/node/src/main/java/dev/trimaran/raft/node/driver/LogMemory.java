@@ -45,7 +45,7 @@ final class LogMemory implements AutoCloseable {
     pool = account.pool(Purpose.RAFT);
     reservation = pool.newReservation();
     sizes.append(restored);
-    updateTarget();
+    updateTarget(false);
   }
 
   void appended(List<Entry> entries) {
@@ -59,9 +59,10 @@ final class LogMemory implements AutoCloseable {
   }
 
   /** The minimum keeps snapshots infrequent while clients hold all other memory. */
-  void updateTarget() {
+  void updateTarget(boolean isSendingSnapshot) {
+    Part part = isSendingSnapshot ? Part.RAFT_LOG_FOR_FOLLOWER : Part.RAFT_LOG;
     long minimum = Part.MIN_RAFT_LOG.of(account.limitBytes(Purpose.Kind.WORK));
-    targetBytes = Math.max(minimum, Part.RAFT_LOG.of(reservation.bytes() + pool.availableBytes()));
+    targetBytes = Math.max(minimum, part.of(reservation.bytes() + pool.availableBytes()));
   }
 
   boolean needsSnapshot(View view) {
