@@ -39,6 +39,9 @@ public final class Admission {
   final MemoryGuard guard;
   final MessagePool buffers;
   final MessagePool heap;
+  final UploadTurns turns;
+
+  final int maxStreams;
 
   private final int maxConnections;
   private final MemoryPool pool;
@@ -57,12 +60,19 @@ public final class Admission {
 
   /** Also closes every new connection while {@code maxConnections} are open. */
   public Admission(MemoryAccount memory, int maxConnections) {
+    this(memory, maxConnections, Integer.MAX_VALUE);
+  }
+
+  /** Also limits the streams of each HTTP/2 connection. */
+  public Admission(MemoryAccount memory, int maxConnections, int maxStreams) {
     this.memory = memory;
+    this.maxStreams = maxStreams;
     this.maxConnections = maxConnections;
     guard = guardOf(memory);
     pool = memory.pool(Purpose.CONNECTIONS);
     buffers = new MessagePool(memory, Purpose.RECEIVE_BUFFERS);
     heap = new MessagePool(memory, Purpose.REQUESTS);
+    turns = new UploadTurns(heap.pool);
     transportPools = List.of(buffers.pool, heap.pool, memory.pool(Purpose.SEND_BUFFERS));
   }
 

@@ -28,6 +28,12 @@ final class GrpcRequest implements IncomingMessage.Receiver, Holder {
   /** The number of complete messages that may wait for the service. */
   private static final int MAX_UNPARSED = 256;
 
+  /**
+   * gRPC merges and releases a run of buffers below this size when a larger buffer follows, which
+   * {@link LastChunk} would take for parsing. The larger buffer therefore waits.
+   */
+  private static final int MERGED_BYTES = 1 << 10;
+
   private static final int MIN_WIDE_WINDOW_BYTES = 1 << 20;
   private static final int MAX_RETRY_MS = 250;
 
@@ -47,6 +53,10 @@ final class GrpcRequest implements IncomingMessage.Receiver, Holder {
   private final AtomicLong unparsedBytes = new AtomicLong();
   private volatile @Nullable IncomingMessage message;
   private int forwardedChunks;
+
+  /** The number of buffers below {@link #MERGED_BYTES} since the last larger one. */
+  private int smallChunks;
+
   private long admittedBytes;
   private long retryMs;
 
@@ -57,6 +67,7 @@ final class GrpcRequest implements IncomingMessage.Receiver, Holder {
   private boolean isWaiting;
 
   private boolean hasReceivedEnd;
+  private boolean hasTurn;
 
   /** Whether gRPC gets no more data. */
   private boolean isFinished;
@@ -172,7 +183,8 @@ final class GrpcRequest implements IncomingMessage.Receiver, Holder {
       isFinished = true;
       transport.forward(stream, prefix.retainedDuplicate(), false); // gRPC reports its own limit.
     } else if (unparsed.get() >= MAX_UNPARSED
-        || (type.isBidirectional() && !transport.tryStartExchange(stream))) {
+        || (PREFIX_BYTES + length >= MERGED_BYTES && Math.min(smallChunks, unparsed.get()) > 1)
+        || !(type.isBidirectional() ? transport.tryStartExchange(stream) : mayUpload())) {
       isWaiting = true;
       var unused =
           transport.connection().loop().schedule(this::resume, retryMs, TimeUnit.MILLISECONDS);
@@ -187,6 +199,15 @@ final class GrpcRequest implements IncomingMessage.Receiver, Holder {
               transport.connection().mayUseReserve(type),
               this);
     }
+  }
+
+  /** A call needs a turn for further messages once it has sent half a window. */
+  private boolean mayUpload() {
+    if (!hasTurn && admittedBytes > Http2Admission.STREAM_WINDOW_BYTES / 2 && !hasReceivedEnd) {
+      hasTurn = transport.connection().admission.turns.tryTake(type.maxBytes(), System.nanoTime());
+      return hasTurn;
+    }
+    return true;
   }
 
   private void append(IncomingMessage current, ByteBuf data) {
@@ -223,6 +244,8 @@ final class GrpcRequest implements IncomingMessage.Receiver, Holder {
     if (isKept) {
       onlyRequest = last;
     }
+    smallChunks = current.receivedBytes() < MERGED_BYTES ? smallChunks : 0;
+    smallChunks += last.readableBytes() < MERGED_BYTES ? 1 : 0;
     current.dropChunks();
     message = null;
     prefix.clear();
@@ -246,6 +269,10 @@ final class GrpcRequest implements IncomingMessage.Receiver, Holder {
     isClosed = true;
     transport.connection().guard().unwatch(this);
     held.clear();
+    if (hasTurn) {
+      hasTurn = false;
+      transport.connection().admission.turns.release();
+    }
     IncomingMessage current = message;
     if (current != null) {
       current.close();

@@ -53,13 +53,14 @@ public final class Http2Admission extends Http2FrameListenerDecorator {
 
   private static final AsciiString GRPC = AsciiString.cached("application/grpc");
 
-  private record OpenStream(int bytes, @Nullable GrpcRequest request) {}
+  private record OpenStream(int bytes, @Nullable GrpcRequest request, boolean isLasting) {}
 
   final Http2ConnectionHandler handler;
   private final Map<String, RequestType> types;
   private final Http2Connection.PropertyKey key;
   private @Nullable ChannelHandlerContext context;
   private @Nullable ClientConnection connection;
+  private @Nullable StreamLimit limit;
 
   /** The messages of bidirectional streams whose replies may not have been queued yet. */
   private int burst;
@@ -81,6 +82,9 @@ public final class Http2Admission extends Http2FrameListenerDecorator {
                       .closeCall(open.bytes + (open.request == null ? 0 : open.request.tinyBytes));
                   if (open.request != null) {
                     open.request.close();
+                  }
+                  if (open.isLasting) {
+                    Objects.requireNonNull(limit).addLasting(-1, context());
                   }
                 }
               }
@@ -118,11 +122,19 @@ public final class Http2Admission extends Http2FrameListenerDecorator {
     if (context == null) {
       context = ctx;
       connection = ClientConnection.of(ctx.channel());
+      limit = new StreamLimit(handler, connection.admission);
+      limit.tolerateExcess();
       PartialInput.install(ctx);
       ctx.pipeline().addBefore(ctx.name(), null, new SocketBacklog()).addLast(new Replies());
       widenWindow(handler.connection().connectionStream(), MAX_WINDOW_BYTES);
     }
     super.onSettingsRead(ctx, settings);
+  }
+
+  @Override
+  public void onSettingsAckRead(ChannelHandlerContext ctx) throws Http2Exception {
+    Objects.requireNonNull(limit).tolerateExcess();
+    super.onSettingsAckRead(ctx);
   }
 
   @Override
@@ -178,7 +190,11 @@ public final class Http2Admission extends Http2FrameListenerDecorator {
       request.awaitRequest();
       UnreadResponse.label(headers, stream);
     }
-    stream.setProperty(key, new OpenStream(bytes, request));
+    boolean isLasting = type == null || type.isLasting();
+    stream.setProperty(key, new OpenStream(bytes, request, isLasting));
+    if (isLasting) {
+      Objects.requireNonNull(limit).addLasting(1, context());
+    }
     return true;
   }
 

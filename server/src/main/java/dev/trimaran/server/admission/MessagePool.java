@@ -3,21 +3,26 @@ package dev.trimaran.server.admission;
 import dev.trimaran.base.memory.MemoryAccount;
 import dev.trimaran.base.memory.MemoryPool;
 import dev.trimaran.base.memory.MemoryQueue.Line;
+import dev.trimaran.base.memory.Policy.Part;
 import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.base.memory.Reservation;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The rules by which the messages of one port get the memory of one pool. A small message that fits
- * does not wait behind others. This class is thread-safe.
+ * The rules by which the messages of one port get the memory of one pool. Only a large message
+ * waits behind others if it fits. This class is thread-safe.
  */
 final class MessagePool {
 
   final MemoryPool pool;
   private final MemoryAccount memory;
   private final Purpose.Kind kind;
+  private final Line tiny;
   private final Line small;
   private final Line large;
+
+  /** The sum of the reservations that were small, but not tiny, when they were made. */
+  private final AtomicLong smallBytes = new AtomicLong();
 
   /** The sum of the reservations that were large when they were made. */
   private final AtomicLong largeBytes = new AtomicLong();
@@ -26,6 +31,7 @@ final class MessagePool {
     this.memory = memory;
     this.pool = memory.pool(purpose);
     this.kind = purpose.kind();
+    this.tiny = new Line(pool);
     this.small = new Line(pool);
     this.large = new Line(pool);
   }
@@ -35,7 +41,9 @@ final class MessagePool {
   }
 
   Reservation newReservation(long bytes) {
-    return isLarge(bytes) ? pool.newReservation(this::addLarge) : pool.newReservation();
+    return bytes <= MemoryPool.TINY_BYTES
+        ? pool.newReservation()
+        : pool.newReservation(isLarge(bytes) ? this::addLarge : smallBytes::addAndGet);
   }
 
   private void addLarge(long change) {
@@ -44,11 +52,14 @@ final class MessagePool {
   }
 
   Line line(long bytes) {
+    if (bytes <= MemoryPool.TINY_BYTES) {
+      return tiny;
+    }
     return isLarge(bytes) ? large : small;
   }
 
   boolean hasWaiters() {
-    return !small.isEmpty() || !large.isEmpty();
+    return !tiny.isEmpty() || !small.isEmpty() || !large.isEmpty();
   }
 
   boolean mustQueue(long bytes) {
@@ -56,16 +67,24 @@ final class MessagePool {
   }
 
   /**
-   * Large messages together leave as much free as they hold, because their services need memory to
-   * execute them. A single message may take more, and so may one whose wait is over.
+   * The messages of a line together leave as much free as they hold, because their services need
+   * memory to execute them. A single message may take more, and so may one whose wait is over.
    */
   boolean tryGrant(Reservation into, long bytes, boolean isEssential, boolean isLastAttempt) {
-    if (!isLarge(bytes)) {
-      return isEssential ? into.tryReserveEssential(bytes) : into.tryReserve(bytes);
+    if (!isLarge(bytes) && isEssential) {
+      return into.tryReserveEssential(bytes);
     }
-    long others = largeBytes.get();
-    long spare = others == 0 || isLastAttempt ? 0 : others + bytes;
-    return pool.availableBytes() >= bytes + spare && into.tryReserve(bytes);
+    if (bytes <= MemoryPool.TINY_BYTES || isLastAttempt) {
+      return into.tryReserve(bytes);
+    }
+    long others = (isLarge(bytes) ? largeBytes : smallBytes).get();
+    if (kind == Purpose.Kind.WORK) {
+      others += memory.pool(Purpose.EVENT_CALLS).largeBytes(); // Appends outlast their messages.
+    }
+    long fewBytes = isLarge(bytes) ? 0 : Part.GUARANTEED.of(memory.plan().workBytes());
+    return (others <= fewBytes || pool.availableBytes() >= 2 * bytes + others)
+        && pool.fits(bytes)
+        && into.tryReserve(bytes);
   }
 
   /** Returns whether waiting can help: whether the bytes would fit if nothing else were held. */

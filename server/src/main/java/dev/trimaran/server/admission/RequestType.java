@@ -77,6 +77,13 @@ public record RequestType(MethodDescriptor<?, ?> method, int maxBytes, boolean i
     return method.getFullMethodName().equals("etcdserverpb.KV/Txn");
   }
 
+  /** Returns whether a call can stay open for as long as its client or another client likes. */
+  boolean isLasting() {
+    return !method.getType().serverSendsOneMessage()
+        || method.getFullMethodName().equals("v3lockpb.Lock/Lock")
+        || method.getFullMethodName().equals("v3electionpb.Election/Campaign");
+  }
+
   public boolean isBidirectional() {
     return method.getType() == MethodDescriptor.MethodType.BIDI_STREAMING;
   }
@@ -84,11 +91,14 @@ public record RequestType(MethodDescriptor<?, ?> method, int maxBytes, boolean i
   /**
    * Returns the status of a call that lacks memory. Earlier requests of a bidirectional stream may
    * have been executed, and its client should open a new stream. Clients of the event store take
-   * {@code RESOURCE_EXHAUSTED} for a permanent error.
+   * {@code RESOURCE_EXHAUSTED} for a permanent error, and KurrentDB's Java client ends all its
+   * calls if a single response is {@code UNAVAILABLE}.
    */
   public Status rejection(String reason) {
     if (isOfEventStore()) {
-      return Status.UNAVAILABLE.withDescription("Server Is Too Busy: " + reason);
+      boolean isAborted = !isLasting() && !method.getFullMethodName().startsWith("trimaran.");
+      return (isAborted ? Status.ABORTED : Status.UNAVAILABLE)
+          .withDescription("Server Is Too Busy: " + reason);
     }
     return isBidirectional()
         ? Status.UNAVAILABLE.withDescription("trimaran: the stream was closed: " + reason)

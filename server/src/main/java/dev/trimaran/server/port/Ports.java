@@ -6,6 +6,7 @@ import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.server.admission.Admission;
 import dev.trimaran.server.admission.Http2Admission;
 import dev.trimaran.server.admission.RequestType;
+import dev.trimaran.server.admission.StreamLimit;
 import dev.trimaran.server.config.HostPort;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.http.HttpLimits;
@@ -224,7 +225,7 @@ public final class Ports implements AutoCloseable {
             routes,
             limits,
             options.frames(),
-            new Admission(options.memory()),
+            new Admission(options.memory(), Integer.MAX_VALUE, options.maxCalls()),
             RequestType.of(services, options.maxMessageBytes()));
     OpenStreams streams = new OpenStreams();
     List<ServerServiceDefinition> intercepted =
@@ -260,7 +261,8 @@ public final class Ports implements AutoCloseable {
         .permitKeepAliveWithoutCalls(true)
         .flowControlWindow(Http2Admission.STREAM_WINDOW_BYTES)
         .maxInboundMessageSize(options.maxMessageBytes())
-        .maxConcurrentCallsPerConnection(options.maxCalls());
+        .maxConcurrentCallsPerConnection(
+            StreamLimit.initial(options.memory().plan(), options.maxCalls()));
     loops.keepAlive().forEach(builder::withChildOption);
     loops.unsentLimit().forEach(builder::withChildOption);
     options.tracers().ifPresent(builder::addStreamTracerFactory);

@@ -32,6 +32,9 @@ import dev.trimaran.server.port.ClientLoops;
 import dev.trimaran.server.port.Ports;
 import dev.trimaran.testsupport.Await;
 import io.grpc.Attributes;
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
@@ -39,6 +42,7 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
 import io.grpc.Status;
 import io.grpc.Status.Code;
+import io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -273,6 +277,24 @@ class AdmissionTest {
         .hasSizeBetween(1, 1_000)
         .allMatch(status -> status.getCode() == Code.UNAVAILABLE);
     assertThat(keep(new RawHttp2(port)).call(PUT, EMPTY).getCode()).isEqualTo(Code.OK);
+  }
+
+  @Test
+  void aBurstWaitsInTheClientButNotBehindStreams() throws Exception {
+    ManagedChannel channel =
+        NettyChannelBuilder.forAddress("127.0.0.1", port).usePlaintext().build();
+    AutoCloseable shutdown = channel::shutdownNow;
+    keep(shutdown);
+    for (int i = 0; i < 300; i++) {
+      var watch = channel.newCall(WatchGrpc.getWatchMethod(), CallOptions.DEFAULT);
+      watch.start(new ClientCall.Listener<>() {}, new Metadata());
+    }
+    var put = PutRequest.newBuilder().setValue(ByteString.copyFrom(new byte[12_000])).build();
+    var kv = KVGrpc.newFutureStub(channel).withDeadlineAfter(Await.TIMEOUT);
+    for (var reply : Stream.generate(() -> kv.put(put)).limit(2_000).toList()) {
+      reply.get();
+    }
+    assertThat(requests).hasValue(2_000);
   }
 
   @Test

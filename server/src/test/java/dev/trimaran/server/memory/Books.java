@@ -35,6 +35,8 @@ final class Books {
 
     books.put("event-data", new EventDataBook(target));
 
+    books.put("ordinary", new OrdinaryWork(target));
+
     return books;
   }
 }

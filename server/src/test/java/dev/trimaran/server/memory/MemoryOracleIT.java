@@ -27,8 +27,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * No request within the documented limits makes a node exit. One {@link FullNode} serves the
- * recipes of all {@link Books}, and is replaced only after a failure.
+ * No request within the documented limits makes a node exit, and {@link OrdinaryWork} succeeds. One
+ * {@link FullNode} serves the recipes of all {@link Books}, and is replaced only after a failure.
  *
  * <p>{@code -Drecipes=REGEX} selects recipes by their title, {@code book: name}. {@code
  * -Dtest.launcher=PATH} tests another build; add {@code -Daccount=false} if it has no memory

@@ -83,7 +83,7 @@ final class Wire implements AutoCloseable {
     } catch (StatusRuntimeException e) {
       assertThat(e.getStatus().getCode())
           .as(e.getMessage())
-          .isIn(Status.Code.UNAVAILABLE, Status.Code.RESOURCE_EXHAUSTED);
+          .isIn(Status.Code.UNAVAILABLE, Status.Code.ABORTED, Status.Code.RESOURCE_EXHAUSTED);
       assertThat(e.getMessage()).containsAnyOf("memory", "Too Busy");
       return false;
     }

@@ -155,7 +155,7 @@ final class AppendCall implements StreamObserver<AppendReq> {
     closed = true;
     batch.clear();
     memory.abandon();
-    observer.onError(Failures.of(failure));
+    observer.onError(Failures.ofSingleResponse(failure));
   }
 
   @Override

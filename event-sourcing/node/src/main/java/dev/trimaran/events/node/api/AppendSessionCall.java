@@ -135,7 +135,7 @@ final class AppendSessionCall implements StreamObserver<AppendRequest> {
     writes.clear();
     streams.clear();
     memory.abandon();
-    observer.onError(Failures.of(failure));
+    observer.onError(Failures.ofSingleResponse(failure));
   }
 
   @Override

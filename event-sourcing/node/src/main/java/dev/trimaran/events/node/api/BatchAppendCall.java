@@ -50,8 +50,6 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
   /** Completes when all appends have been submitted. A delayed append delays its successors. */
   private CompletableFuture<?> submitted = CompletableFuture.completedFuture(true);
 
-  private long openBytes;
-
   /** Guards the fields below, and the order of responses. */
   private final Object lock = new Object();
 
@@ -124,7 +122,6 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
   private void onPart(BatchAppendReq request) {
     EventId id = Ids.read(request.getCorrelationId());
     OpenAppend append = open.get(id);
-    long previousBytes = append == null ? 0 : append.bytes();
     if (append == null) {
       if (!request.hasOptions()) {
         throw Failures.invalid("the first part of an append must contain options");
@@ -147,17 +144,12 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
     } else if (request.hasOptions()) {
       append.reject(Failures.invalid("only the first part of an append may contain options"));
     }
-    openBytes -= previousBytes;
     append.add(request);
-    if (openBytes + append.bytes() > services.limits().appendBytes()) {
-      append.reject(Failures.appendTooLarge(services.limits().appendBytes()));
-    }
     if (request.getIsFinal()) {
       open.remove(id);
       append.finish();
       write(append);
     } else {
-      openBytes += append.bytes();
       open.put(id, append);
       append.awaitParts(stalled -> fail(Failures.of(stalled)));
       synchronized (lock) {

@@ -11,7 +11,6 @@ import dev.trimaran.events.client.shared.BadRequest;
 import dev.trimaran.events.client.shared.MaximumAppendSizeExceeded;
 import dev.trimaran.events.client.shared.StreamDeleted;
 import dev.trimaran.events.client.shared.Timeout;
-import dev.trimaran.events.client.shared.Unknown;
 import dev.trimaran.events.client.shared.WrongExpectedVersion;
 import dev.trimaran.events.client.streams.BatchAppendReq;
 import dev.trimaran.events.client.streams.BatchAppendResp;
@@ -148,11 +147,12 @@ final class BatchResponses {
           switch (failure.getStatus().getCode()) {
             case INVALID_ARGUMENT -> badRequest(text);
             case ABORTED, DEADLINE_EXCEEDED -> timeout();
+            // The Node client shows the text only for a detail that it does not know.
             default ->
                 status(
                     Code.forNumber(failure.getStatus().getCode().value()),
                     text,
-                    Unknown.getDefaultInstance());
+                    Empty.getDefaultInstance());
           };
     };
   }

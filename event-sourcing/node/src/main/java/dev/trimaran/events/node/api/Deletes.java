@@ -83,7 +83,7 @@ final class Deletes {
             observer.onNext(response.apply(position));
             observer.onCompleted();
           } catch (IOException | RuntimeException e) {
-            observer.onError(Failures.of(e));
+            observer.onError(Failures.ofSingleResponse(e));
           }
         });
   }

@@ -330,6 +330,23 @@ public final class Failures {
     };
   }
 
+  /**
+   * Converts the failure of a call of KurrentDB's protocol that has one response. After {@code
+   * UNAVAILABLE}, the Java client would end all its other calls, so a busy node aborts the call.
+   */
+  static StatusRuntimeException ofSingleResponse(Throwable failure) {
+    Throwable cause =
+        failure instanceof CompletionException && failure.getCause() != null
+            ? failure.getCause()
+            : failure;
+    StatusRuntimeException error = of(cause);
+    return cause instanceof BusyException
+            || (cause instanceof RaftException raft
+                && raft.reason() == RaftException.Reason.OVERLOADED)
+        ? Status.ABORTED.withDescription(error.getStatus().getDescription()).asRuntimeException()
+        : error;
+  }
+
   /** Returns the value of the {@code exception} trailer, or an empty string if there is none. */
   static String kind(StatusRuntimeException failure) {
     Metadata trailers = failure.getTrailers();

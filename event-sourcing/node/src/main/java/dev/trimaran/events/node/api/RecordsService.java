@@ -50,7 +50,7 @@ final class RecordsService extends StreamsServiceGrpc.StreamsServiceImplBase {
           observer);
     } catch (RuntimeException e) {
       memory.abandon();
-      observer.onError(Failures.of(e));
+      observer.onError(Failures.ofSingleResponse(e));
     }
   }
 }

@@ -54,7 +54,7 @@ public final class Replies {
         observer.onNext(message);
         observer.onCompleted();
       } else {
-        observer.onError(Failures.of(failure));
+        observer.onError(Failures.ofSingleResponse(failure));
       }
     });
   }

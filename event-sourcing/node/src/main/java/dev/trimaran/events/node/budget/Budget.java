@@ -77,6 +77,13 @@ public final class Budget {
         + (kind == Purpose.Kind.WORK ? account.usedBytes(Purpose.Kind.RECLAIMABLE) : 0);
   }
 
+  /** Makes the ports delay further messages while these bytes are in use. */
+  void markLarge(long bytes) {
+    if (bytes != 0) {
+      pool.markLarge(bytes);
+    }
+  }
+
   /** Counts a rejection and describes it. */
   public BusyException busy(long bytes) {
     pool.countDenial();

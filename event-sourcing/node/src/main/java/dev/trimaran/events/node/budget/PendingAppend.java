@@ -92,6 +92,8 @@ public final class PendingAppend {
       CompletableFuture<?> earlier, Supplier<CompletableFuture<R>> write) {
     isWriting = true;
     events.clientResponded();
+    long largeBytes = events.bytes() > MemoryPool.TINY_BYTES ? events.bytes() : 0;
+    received.markLarge(largeBytes);
     Claim copies = writes.newClaim();
     long bytes = encodedBytes > MemoryPool.SMALL_BYTES ? 2 * HeapSizes.ofArray(encodedBytes) : 0;
     CompletableFuture<R> result;
@@ -109,6 +111,7 @@ public final class PendingAppend {
       result = delayed.thenCompose(started -> started);
     }
     return result.whenComplete((ignored, failure) -> {
+      received.markLarge(-largeBytes);
       copies.close();
       events.close();
     });

@@ -14,7 +14,6 @@ import dev.trimaran.events.client.shared.StreamDeleted;
 import dev.trimaran.events.client.shared.StreamIdentifier;
 import dev.trimaran.events.client.shared.Timeout;
 import dev.trimaran.events.client.shared.UUID;
-import dev.trimaran.events.client.shared.Unknown;
 import dev.trimaran.events.client.shared.WrongExpectedVersion;
 import dev.trimaran.events.client.streams.BatchAppendReq;
 import dev.trimaran.events.client.streams.BatchAppendResp;
@@ -233,7 +232,7 @@ final class BatchAppendTest {
                 .unpack(MaximumAppendSizeExceeded.class)
                 .getMaxAppendSize())
         .isEqualTo(ApiFixture.LIMITS.appendBytes());
-    // Two unfinished appends share the size limit.
+    // The limit applies to each append, and not to their sum.
     for (int i = 0; i < 5; i++) {
       var part = part(2 + i % 2, 0).addProposedMessages(message(1 << 20));
       call.onNext(i < 2 ? part.setOptions(ANY).build() : part.build());
@@ -241,28 +240,6 @@ final class BatchAppendTest {
     call.onNext(part(2, 0).setIsFinal(true).build());
     assertThat(answers.next().hasSuccess()).isTrue();
     call.onNext(part(3, 0).setIsFinal(true).build());
-    assertThat(answers.next().getError().getDetails().is(MaximumAppendSizeExceeded.class)).isTrue();
-  }
-
-  @Test
-  void aRejectedAppendDoesNotCountTowardTheSizeLimit() {
-    StreamObserver<BatchAppendReq> call = call();
-    call.onNext(
-        part(1, 0)
-            .setOptions(ANY)
-            .addProposedMessages(message(1 << 20))
-            .addProposedMessages(message(1 << 20))
-            .build());
-    call.onNext(part(1, 0).setOptions(ANY).setIsFinal(true).build());
-    assertThat(answers.next().getError().getDetails().is(BadRequest.class)).isTrue();
-    call.onNext(
-        part(2, 0)
-            .setOptions(ANY)
-            .addProposedMessages(message(1 << 20))
-            .addProposedMessages(message(1 << 20))
-            .addProposedMessages(message(1 << 20))
-            .setIsFinal(true)
-            .build());
     assertThat(answers.next().hasSuccess()).isTrue();
   }
 
@@ -332,7 +309,7 @@ final class BatchAppendTest {
     call.onNext(whole(1, ANY, 1));
     BatchAppendResp answer = answers.next();
     assertThat(answer.getError().getCode()).isEqualTo(Code.UNAVAILABLE);
-    assertThat(answer.getError().getDetails().is(Unknown.class)).isTrue();
+    assertThat(answer.getError().getMessage()).startsWith("Server Is Too Busy");
     failing(RaftException.Reason.NO_LEADER);
     call.onNext(whole(2, ANY, 1));
     assertThat(answers.failureCode()).isEqualTo(Status.Code.UNAVAILABLE);
