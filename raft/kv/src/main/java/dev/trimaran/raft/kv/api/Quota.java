@@ -15,6 +15,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Enforces the storage quota. A write that would grow the store beyond the quota is rejected and
@@ -34,6 +36,16 @@ final class Quota {
   /** Smaller writes are not counted while they are in flight, because Raft limits their number. */
   private static final int MIN_PENDING_BYTES = 1 << 10;
 
+  private static final String NO_SPACE_ADVICE =
+      "puts are rejected. Delete keys and compact the history, or raise --quota-bytes and the heap"
+          + " size. If the alarm then stays, run 'etcdctl alarm disarm'";
+
+  private static final String CORRUPT_ADVICE =
+      "reads and writes are rejected. Find the node that differs with 'etcdctl endpoint hashkv"
+          + " --cluster', let it rejoin with an empty directory, and run 'etcdctl alarm disarm'";
+
+  private static final Logger LOG = LoggerFactory.getLogger(Quota.class);
+
   private final ServiceContext services;
   private final KvReader reader;
   private final long quotaBytes;
@@ -45,6 +57,9 @@ final class Quota {
 
   /** Whether this node has seen the active alarm while the store was nearly full. */
   private volatile boolean wasFull;
+
+  private boolean loggedNoSpace;
+  private boolean loggedCorrupt;
 
   Quota(ServiceContext services) {
     this.services = services;
@@ -127,11 +142,28 @@ final class Quota {
   /**
    * Raises the alarm if this node's store exceeds this node's quota. The periodic check is needed
    * because writes that were accepted by other nodes are replicated here without a quota check.
+   * Also logs each change of an alarm, whichever node has caused it.
    */
   void tick() {
     if (usedBytes() > quotaBytes) {
       raiseAlarm();
     }
+    loggedNoSpace = log(loggedNoSpace, reader.hasNoSpaceAlarm(), "NOSPACE", NO_SPACE_ADVICE);
+    loggedCorrupt = log(loggedCorrupt, reader.hasCorruptAlarm(), "CORRUPT", CORRUPT_ADVICE);
+  }
+
+  private boolean log(boolean wasActive, boolean isActive, String alarm, String advice) {
+    if (isActive && !wasActive) {
+      LOG.warn(
+          "the key-value store has the {} alarm, with {} of {} bytes used on this node: {}",
+          alarm,
+          usedBytes(),
+          quotaBytes,
+          advice);
+    } else if (wasActive && !isActive) {
+      LOG.info("the {} alarm of the key-value store has been cleared", alarm);
+    }
+    return isActive;
   }
 
   /**
