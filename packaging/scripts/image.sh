@@ -53,8 +53,7 @@ describe() {
 {"architecture":"$architecture","os":"linux","created":"2026-11-01T00:00:00Z",
  "config":{"User":"$image_user:0","WorkingDir":"/data",
   "Entrypoint":["/opt/trimaran/bin/trimaran","server","--image"],
-  "Env":["PATH=/opt/trimaran/bin:/opt/trimaran/runtime/bin:/bin","LANG=C.UTF-8",
-   "TRIMARAN_JAVA_OPTS=-XX:MaxRAMPercentage=70"],
+  "Env":["PATH=/opt/trimaran/bin:/opt/trimaran/runtime/bin:/bin","LANG=C.UTF-8"],
   "ExposedPorts":{"2113/tcp":{},"2379/tcp":{},"2380/tcp":{},"6379/tcp":{}},
   "Labels":{"org.opencontainers.image.title":"Trimaran","org.opencontainers.image.version":"$version"}},
  "rootfs":{"type":"layers","diff_ids":[$contents]}}

@@ -24,16 +24,12 @@ x-node: &node
 
 x-settings: &settings
   TRIMARAN_ROLES: kv,events,cache
-  # A node can use 1.25 times its heap plus 350 MiB, which must fit mem_limit.
-  TRIMARAN_JAVA_OPTS: -XX:MaxRAMPercentage=60
   TRIMARAN_DATA_DIR: /data/trimaran
   TRIMARAN_INSECURE_BIND: "true"
   TRIMARAN_INITIAL_CLUSTER: n1=n1:2380,n2=n2:2380,n3=n3:2380
   TRIMARAN_LISTEN_PEER: 0.0.0.0:2380
   TRIMARAN_LISTEN_CLIENT: 0.0.0.0:2379
   TRIMARAN_LISTEN_METRICS: 0.0.0.0:9090
-  # Without compaction, the key-value history grows until the quota stops writes.
-  TRIMARAN_AUTO_COMPACTION_RETENTION: 1h
   TRIMARAN_EVENTS_LISTEN: 0.0.0.0:2113
   TRIMARAN_CACHE_LISTEN: 0.0.0.0:6379
   TRIMARAN_CACHE_CLUSTER_LISTEN: 0.0.0.0:7001

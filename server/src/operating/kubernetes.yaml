@@ -98,14 +98,10 @@ spec:
             - name: TRIMARAN_JOIN
               value: "trimaran-0.trimaran:2380,trimaran-1.trimaran:2380,trimaran-2.trimaran:2380"
             - { name: TRIMARAN_ADVERTISE_PEER, value: "$(TRIMARAN_NAME).trimaran:2380" }
-            # A node can use 1.25 times its heap plus 350 MiB, which must fit the memory limit below.
-            - { name: TRIMARAN_JAVA_OPTS, value: "-XX:MaxRAMPercentage=60" }
             - { name: TRIMARAN_LISTEN_PEER, value: "0.0.0.0:2380" }
             - { name: TRIMARAN_LISTEN_CLIENT, value: "0.0.0.0:2379" }
             - { name: TRIMARAN_ADVERTISE_CLIENT, value: "$(POD_HOST):2379" }
             - { name: TRIMARAN_LISTEN_METRICS, value: "0.0.0.0:9090" }
-            # Without compaction, the key-value history grows until the quota stops writes.
-            - { name: TRIMARAN_AUTO_COMPACTION_RETENTION, value: 1h }
             - { name: TRIMARAN_EVENTS_LISTEN, value: "0.0.0.0:2113" }
             - { name: TRIMARAN_EVENTS_ADVERTISE, value: "$(POD_HOST):2113" }
             - { name: TRIMARAN_CACHE_LISTEN, value: "0.0.0.0:6379" }

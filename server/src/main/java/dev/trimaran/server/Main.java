@@ -11,6 +11,7 @@ import dev.trimaran.server.config.ResolvedSettings;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.config.Usage;
 import dev.trimaran.server.dashboard.TraceViewer;
+import dev.trimaran.server.host.ContainerMemory;
 import dev.trimaran.server.host.EtcdDirectory;
 import dev.trimaran.server.kv.KvServer;
 import dev.trimaran.server.logging.Logging;
@@ -142,8 +143,9 @@ public final class Main {
       err.println("trimaran: " + e.getMessage() + "; set LC_ALL=C.UTF-8 in the environment");
       return EXIT_USAGE;
     }
-    if (print) {
-      out.print(resolution.describe());
+    Optional<String> heapFlag = ContainerMemory.requestedFlag(config.roles());
+    if (print || heapFlag.isPresent()) {
+      out.print(heapFlag.isPresent() ? heapFlag.get() : resolution.describe());
       return 0;
     }
     Logging.start(config.member().name(), config.log().level(), config.log().json());

@@ -28,7 +28,7 @@ public final class CacheHeap {
 
   private CacheHeap() {}
 
-  /** Applies the settings, unless any of them was set on the JVM's command line. */
+  /** Applies the settings, unless the user has set any of them. */
   public static void tune() {
     HotSpotDiagnosticMXBean vm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
     if (vm == null) {
@@ -36,7 +36,10 @@ public final class CacheHeap {
     }
     for (Map.Entry<String, String> setting : SETTINGS) {
       VMOption option = vm.getVMOption(setting.getKey());
-      if (option.getOrigin() != VMOption.Origin.DEFAULT || !option.isWriteable()) {
+      boolean isDefault =
+          option.getOrigin() == VMOption.Origin.DEFAULT
+              || option.getValue().equals(System.getProperty("trimaran." + setting.getKey()));
+      if (!isDefault || !option.isWriteable()) {
         return;
       }
     }

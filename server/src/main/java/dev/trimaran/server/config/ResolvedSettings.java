@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The unparsed value of every setting. In order of precedence, a value comes from a flag, the
@@ -32,6 +33,7 @@ public record ResolvedSettings(Dialect dialect, Map<Setting, Value> values, List
           "TRIMARAN_JAVA_OPTS",
           "TRIMARAN_JDK_ROOTS",
           "TRIMARAN_NO_BUILD",
+          "TRIMARAN_SHARES_MEMORY",
           "TRIMARAN_DEBUG",
           "TRIMARAN_ENDPOINTS",
           "TRIMARAN_CACHE_ENDPOINT",
@@ -46,7 +48,15 @@ public record ResolvedSettings(Dialect dialect, Map<Setting, Value> values, List
           "TRIMARAN_SOURCE_PASSWORD");
 
   public ResolvedSettings {
-    values = Collections.unmodifiableMap(new EnumMap<>(values));
+    values = new EnumMap<>(values);
+    // As in etcd, a retention without a mode is periodic.
+    if (!isGiven(values.get(Setting.STORE_AUTO_COMPACTION_MODE))
+        && (dialect == Dialect.ETCD
+            || isGiven(values.get(Setting.STORE_AUTO_COMPACTION_RETENTION)))) {
+      values.put(
+          Setting.STORE_AUTO_COMPACTION_MODE, new Value("periodic", new SettingSource.Default()));
+    }
+    values = Collections.unmodifiableMap(values);
     warnings = List.copyOf(warnings);
   }
 
@@ -185,7 +195,13 @@ public record ResolvedSettings(Dialect dialect, Map<Setting, Value> values, List
 
   /** Returns whether the user has set a nonempty value. */
   boolean isGiven(Setting setting) {
-    return !(value(setting).origin() instanceof SettingSource.Default) && !text(setting).isEmpty();
+    return isGiven(value(setting));
+  }
+
+  private static boolean isGiven(@Nullable Value value) {
+    return value != null
+        && !(value.origin() instanceof SettingSource.Default)
+        && !value.text().isBlank();
   }
 
   /**

@@ -52,7 +52,7 @@ public enum Setting {
   RAFT_CONSENSUS("raft.consensus", "consensus", ""),
   RAFT_CONSENSUS_PATH("raft.consensus-path", "consensus-path", ""),
   STORE_QUOTA_BYTES("store.quota-bytes", "quota-bytes", "2147483648"),
-  STORE_AUTO_COMPACTION_MODE("store.auto-compaction-mode", "auto-compaction-mode", "periodic"),
+  STORE_AUTO_COMPACTION_MODE("store.auto-compaction-mode", "auto-compaction-mode", "bounded"),
   STORE_AUTO_COMPACTION_RETENTION(
       "store.auto-compaction-retention", "auto-compaction-retention", "0"),
   CACHE_LISTEN("cache.listen", "cache-listen", "127.0.0.1:6379"),

@@ -23,18 +23,31 @@ public final class NodeMemory {
   private NodeMemory() {}
 
   public static MemoryAccount account(ServerConfig config) {
-    return new MemoryAccount(plan(config.roles(), Hosting.heapBytes()));
+    long heapBytes = Hosting.heapBytes();
+    Set<Purpose> data = data(config.roles());
+    return new MemoryAccount(
+        ContainerMemory.current()
+            .map(container -> container.plan(heapBytes, data))
+            .orElseGet(() -> MemoryPlan.of(heapBytes, data)));
   }
 
-  /** Returns a warning if the heap is too small for the roles. The node starts anyway. */
+  /**
+   * Returns a warning if the heap is too small for the roles, or too large for the container. The
+   * node starts anyway.
+   */
   public static Optional<String> warning(Set<Role> roles, long heapBytes) {
+    Optional<ContainerMemory> container = ContainerMemory.current();
     if (isSufficient(plan(roles, heapBytes))) {
-      return Optional.empty();
+      return container.flatMap(each -> each.warning(roles, heapBytes));
     }
     long neededBytes = HEAP_STEP_BYTES;
     while (!isSufficient(plan(roles, neededBytes))) {
       neededBytes += HEAP_STEP_BYTES;
     }
+    String remedy =
+        container.filter(ContainerMemory::hasDefaultHeap).isPresent()
+            ? "raise the container's memory limit"
+            : "set TRIMARAN_JAVA_OPTS=-Xmx" + (neededBytes >> 20) + "m";
     return Optional.of(
         String.format(
             Locale.ROOT,
@@ -42,9 +55,7 @@ public final class NodeMemory {
                 + " rejected as the data grows; %s, or run fewer roles",
             neededBytes >> 20,
             heapBytes >> 20,
-            Hosting.isGuest()
-                ? "raise the memory budget"
-                : "set TRIMARAN_JAVA_OPTS=-Xmx" + (neededBytes >> 20) + "m"));
+            Hosting.isGuest() ? "raise the memory budget" : remedy));
   }
 
   private static boolean isSufficient(MemoryPlan plan) {
@@ -53,8 +64,11 @@ public final class NodeMemory {
   }
 
   private static MemoryPlan plan(Set<Role> roles, long heapBytes) {
-    return MemoryPlan.of(
-        heapBytes, roles.stream().map(NodeMemory::data).collect(Collectors.toSet()));
+    return MemoryPlan.of(heapBytes, data(roles));
+  }
+
+  private static Set<Purpose> data(Set<Role> roles) {
+    return roles.stream().map(NodeMemory::data).collect(Collectors.toSet());
   }
 
   private static Purpose data(Role role) {

@@ -16,6 +16,8 @@ class CacheHeapTest {
     String max = vm.getVMOption("MaxHeapFreeRatio").getValue();
     String min = vm.getVMOption("MinHeapFreeRatio").getValue();
     try {
+      vm.setVMOption("MinHeapFreeRatio", "25"); // The launcher's value is not the user's.
+      System.setProperty("trimaran.MinHeapFreeRatio", "25");
       CacheHeap.tune();
 
       assertThat(vm.getVMOption("MaxHeapFreeRatio").getValue()).isEqualTo("10");
@@ -25,6 +27,7 @@ class CacheHeapTest {
       CacheHeap.tune();
       assertThat(vm.getVMOption("MaxHeapFreeRatio").getValue()).isEqualTo("80");
     } finally {
+      System.clearProperty("trimaran.MinHeapFreeRatio");
       vm.setVMOption("MaxHeapFreeRatio", max);
       vm.setVMOption("MinHeapFreeRatio", min);
       vm.setVMOption("G1PeriodicGCInterval", "0");
