@@ -73,7 +73,8 @@
     <javadoc.sources>none</javadoc.sources>
     <javadoc.fonts/>
     <netty.version>4.2.22.Final</netty.version>
-    <grpc.version>1.86.0</grpc.version>
+    <!-- gRPC 1.86 needs a class that is missing in Netty 4.2.15, which applications may still have. -->
+    <grpc.version>1.85.1</grpc.version>
     <protobuf.version>4.37.1</protobuf.version>
     <!-- Applications supply their own protobuf runtime. Code from this protoc works with 3.25 and 4, as gRPC's does. -->
     <protoc.version>3.25.9</protoc.version>
