@@ -102,7 +102,8 @@ final class StoreData implements AutoCloseable {
       request.run();
       return true;
     } catch (StatusRuntimeException e) {
-      if (e.getStatus().getCode() != Status.Code.RESOURCE_EXHAUSTED) {
+      if (e.getStatus().getCode() != Status.Code.RESOURCE_EXHAUSTED
+          && !String.valueOf(e.getMessage()).contains("node unavailable: the node's memory")) {
         throw e;
       }
       return false;

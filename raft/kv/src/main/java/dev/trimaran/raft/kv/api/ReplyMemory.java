@@ -29,8 +29,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reserves {@link SendBuffers} for the large replies of unary calls. A reply that does not fit
- * waits for memory. If the line stands still, a read fails with "too many requests". That error
- * promises that the request had no effect, so a write waits longer and gets a different error.
+ * waits for memory. If the line stands still, a read fails with {@code UNAVAILABLE}, after which
+ * etcd's clients try another member. A write has had its effect, so it waits longer and gets an
+ * error that no client retries.
  */
 final class ReplyMemory implements ServerInterceptor {
 
@@ -235,9 +236,8 @@ final class ReplyMemory implements ServerInterceptor {
     }
 
     private void fail() {
-      super.close(
-          (isWrite ? Statuses.RESPONSE_DISCARDED : memory.rejection(buffers.pool())).getStatus(),
-          new Metadata());
+      Status busy = Statuses.nodeUnavailable(buffers.pool().describeLimit());
+      super.close(isWrite ? Statuses.RESPONSE_DISCARDED.getStatus() : busy, new Metadata());
     }
 
     void release() {

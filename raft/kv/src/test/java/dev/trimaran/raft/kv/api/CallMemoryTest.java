@@ -187,11 +187,11 @@ class CallMemoryTest {
   }
 
   @Test
-  void aWriteThatWasAppliedNeverFailsWithTooManyRequests() {
+  void onlyAReadWhoseReplyIsDiscardedMayBeRetried() {
     unreadRange();
     var read = new Client<>(KVGrpc.getRangeMethod(), ALL);
     passTimeUntil(read.status::isDone);
-    assertThat(read.end().getDescription()).isEqualTo(KvError.TOO_MANY_REQUESTS.text());
+    assertThat(read.end().toString()).contains("UNAVAILABLE", "memory for send_buffers");
     var write = new Client<>(KVGrpc.getDeleteRangeMethod(), DELETE);
     passTimeUntil(write.status::isDone);
     assertThat(write.end().getCode()).isEqualTo(Status.Code.UNKNOWN);

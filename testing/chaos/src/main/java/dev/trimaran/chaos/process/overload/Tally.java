@@ -39,7 +39,8 @@ final class Tally {
     Status status = Status.fromThrowable(error);
     return error instanceof LimitException
         || status.getCode() == Status.Code.RESOURCE_EXHAUSTED
-        || String.valueOf(status.getDescription()).startsWith(BUSY);
+        || String.valueOf(status.getDescription()).startsWith(BUSY)
+        || String.valueOf(status.getDescription()).contains("the node's memory for");
   }
 
   synchronized boolean hasReplies() {
