@@ -153,7 +153,7 @@ public final class Admission {
    * Returns the bytes of open calls and small requests on all ports. Large requests have a limit of
    * their own.
    */
-  private long callBytes() {
+  long callBytes() {
     return heap.pool.smallBytes();
   }
 

@@ -24,6 +24,7 @@ import io.netty.handler.codec.http2.Http2Stream;
 import io.netty.util.AsciiString;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +54,7 @@ public final class Http2Admission extends Http2FrameListenerDecorator {
 
   private static final AsciiString GRPC = AsciiString.cached("application/grpc");
 
-  private record OpenStream(int bytes, @Nullable GrpcRequest request, boolean isLasting) {}
+  private record OpenStream(int bytes, @Nullable GrpcRequest request, OptionalLong period) {}
 
   final Http2ConnectionHandler handler;
   private final Map<String, RequestType> types;
@@ -83,9 +84,7 @@ public final class Http2Admission extends Http2FrameListenerDecorator {
                   if (open.request != null) {
                     open.request.close();
                   }
-                  if (open.isLasting) {
-                    Objects.requireNonNull(limit).addLasting(-1, context());
-                  }
+                  open.period.ifPresent(Objects.requireNonNull(limit)::onClosed);
                 }
               }
             });
@@ -122,8 +121,7 @@ public final class Http2Admission extends Http2FrameListenerDecorator {
     if (context == null) {
       context = ctx;
       connection = ClientConnection.of(ctx.channel());
-      limit = new StreamLimit(handler, connection.admission);
-      limit.tolerateExcess();
+      limit = new StreamLimit(handler, ctx, connection.admission);
       PartialInput.install(ctx);
       ctx.pipeline().addBefore(ctx.name(), null, new SocketBacklog()).addLast(new Replies());
       widenWindow(handler.connection().connectionStream(), MAX_WINDOW_BYTES);
@@ -133,7 +131,7 @@ public final class Http2Admission extends Http2FrameListenerDecorator {
 
   @Override
   public void onSettingsAckRead(ChannelHandlerContext ctx) throws Http2Exception {
-    Objects.requireNonNull(limit).tolerateExcess();
+    Objects.requireNonNull(limit).onAcknowledged();
     super.onSettingsAckRead(ctx);
   }
 
@@ -190,11 +188,11 @@ public final class Http2Admission extends Http2FrameListenerDecorator {
       request.awaitRequest();
       UnreadResponse.label(headers, stream);
     }
-    boolean isLasting = type == null || type.isLasting();
-    stream.setProperty(key, new OpenStream(bytes, request, isLasting));
-    if (isLasting) {
-      Objects.requireNonNull(limit).addLasting(1, context());
-    }
+    OptionalLong period =
+        type == null || type.isLasting()
+            ? OptionalLong.of(Objects.requireNonNull(limit).onOpened())
+            : OptionalLong.empty();
+    stream.setProperty(key, new OpenStream(bytes, request, period));
     return true;
   }
 

@@ -164,13 +164,13 @@ final class SlowClientsTest {
             memory.pass(Duration.ofMinutes(1));
             return !ended.isEmpty();
           });
-      assertBusy("send_buffers");
+      assertBusy(Code.UNAVAILABLE, "send_buffers");
     }
   }
 
-  private void assertBusy(String text) {
+  private void assertBusy(Code code, String text) {
     Status status = next();
-    assertThat(status.getCode()).isEqualTo(Code.UNAVAILABLE);
+    assertThat(status.getCode()).isEqualTo(code);
     assertThat(status.getDescription()).contains("Server Is Too Busy", text);
   }
 
@@ -179,7 +179,7 @@ final class SlowClientsTest {
     writeEvents();
     try (var ignored = memory.exhaust(Purpose.EVENT_CALLS)) {
       append(10).onCompleted();
-      assertBusy("event_calls");
+      assertBusy(Code.ABORTED, "event_calls");
       var request = DeleteReq.newBuilder();
       request.getOptionsBuilder().setStreamIdentifier(GroupClients.stream("large")).setAny(EMPTY);
       assertThat(StreamsGrpc.newBlockingStub(channel).delete(request.build()).hasPosition())
@@ -237,7 +237,7 @@ final class SlowClientsTest {
       awaitHeld(held);
     }
     append(LARGE);
-    assertBusy("for an append");
+    assertBusy(Code.ABORTED, "for an append");
     append(10).onCompleted();
     assertThat(next().isOk()).isTrue();
 
@@ -248,7 +248,7 @@ final class SlowClientsTest {
           memory.account.pool(Purpose.KV_CALLS).countDenial();
           return !ended.isEmpty();
         });
-    assertBusy("has stopped reading or sending");
+    assertBusy(Code.ABORTED, "has stopped reading or sending");
   }
 
   @Test
