@@ -76,14 +76,21 @@ public final class Http2Admission extends Http2FrameListenerDecorator {
         .addListener(
             new Http2ConnectionAdapter() {
               @Override
+              public void onStreamHalfClosed(Http2Stream stream) {
+                if (!stream.state().localSideOpen() && request(stream.id()) != null) {
+                  context().executor().execute(() -> stopRequest(stream));
+                }
+              }
+
+              @Override
               public void onStreamClosed(Http2Stream stream) {
                 OpenStream open = stream.removeProperty(key);
                 if (open != null) {
-                  connection()
-                      .closeCall(open.bytes + (open.request == null ? 0 : open.request.tinyBytes));
                   if (open.request != null) {
                     open.request.close();
                   }
+                  connection()
+                      .closeCall(open.bytes + (open.request == null ? 0 : open.request.tinyBytes));
                   open.period.ifPresent(Objects.requireNonNull(limit)::onClosed);
                 }
               }
@@ -292,6 +299,16 @@ public final class Http2Admission extends Http2FrameListenerDecorator {
       handler.encoder().writeHeaders(context(), stream.id(), last, 0, true, context().newPromise());
     }
     reset(stream, Http2Error.NO_ERROR); // Stops the rest of the request (RFC 9113 section 8.1).
+  }
+
+  /**
+   * gRPC does not reopen the window of a call that its service has ended, so a client that is still
+   * sending would keep its message's memory forever.
+   */
+  private void stopRequest(Http2Stream stream) {
+    if (stream.state().remoteSideOpen()) {
+      reset(stream, Http2Error.NO_ERROR);
+    }
   }
 
   /** Frees a stream at once. Netty alone would keep it until the reset has been written. */

@@ -75,6 +75,7 @@ class AdmissionTest {
       new MemoryAccount(new MemoryPlan(16 << 20, 16 << 20, 0, 0, 8 << 20, 4 << 20));
   private final Reservation data = memory.pool(Purpose.KV_DATA).newReservation();
   private final AtomicInteger requests = new AtomicInteger();
+  private final CompletableFuture<ServerCall<?, ?>> firstCall = new CompletableFuture<>();
   private final List<ServerServiceDefinition> services =
       Stream.of(
               KVGrpc.getServiceDescriptor(),
@@ -108,6 +109,7 @@ class AdmissionTest {
    */
   private ServerCall.Listener<Message> serve(ServerCall<Message, Message> call) {
     String name = call.getMethodDescriptor().getFullMethodName();
+    firstCall.complete(call);
     call.request(1);
     return new ServerCall.Listener<>() {
       private boolean hasStarted;
@@ -264,6 +266,18 @@ class AdmissionTest {
     assertThat(keep(new RawHttp2(port)).call(PUT, RawHttp2.message(LARGE.toByteArray())).getCode())
         .isEqualTo(Code.OK);
     assertThat(stalled.awaitEnd(call).getDescription()).contains("too slowly");
+  }
+
+  @Test
+  void releasesAnUnfinishedMessageWhenTheServiceEndsItsCall() throws IOException {
+    RawHttp2 grpc = keep(new RawHttp2(port));
+    int call = grpc.open(RENEW);
+    grpc.offer(call, RawHttp2.message(new byte[1 << 20]), 0, 100);
+    grpc.sync();
+    assertThat(used(Purpose.RECEIVE_BUFFERS)).isGreaterThan(1 << 20);
+    firstCall.join().close(Status.ABORTED, new Metadata());
+    assertThat(grpc.awaitEnd(call).getCode()).isEqualTo(Code.ABORTED);
+    Await.until("the message is released", () -> used(Purpose.RECEIVE_BUFFERS) == 0);
   }
 
   @Test
