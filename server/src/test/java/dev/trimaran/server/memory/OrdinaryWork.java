@@ -47,18 +47,13 @@ record OrdinaryWork(Target target) implements RecipeBook {
   @Override
   public List<Recipe> recipes() {
     return List.of(
-        alone("1,500 appends of 50 kB", client -> appends(client, 1500, 1, 50_000)),
-        alone("30 appends of 1 MB", client -> appends(client, 30, 1, 1_000_000)),
-        alone("50 appends of 50 events", client -> appends(client, 50, 50, 10_000)),
+        twice("1,500 appends of 50 kB", client -> appends(client, 1500, 1, 50_000)),
+        twice("30 appends of 1 MB", client -> appends(client, 30, 1, 1_000_000)),
+        twice("50 appends of 50 events", client -> appends(client, 50, 50, 10_000)),
         twice("300 reads of 500 kB", client -> reads(300)),
         twice("2,000 transactions of 50 kB", client -> comparisons(2000, 50_000)),
         twice("100 transactions of 1 MB", client -> comparisons(100, 1_000_000)),
         twice("a Redis transaction of 3 MB", client -> replaceList(client, 3000)));
-  }
-
-  /** An append cannot wait once it has been parsed, so another client's burst can make it fail. */
-  private static Recipe alone(String name, Recipe.Request request) {
-    return Recipe.of(name, request).withClients(1);
   }
 
   private static Recipe twice(String name, Recipe.Request request) {
@@ -89,7 +84,7 @@ record OrdinaryWork(Target target) implements RecipeBook {
               dropped.complete(failure);
             }
           };
-      store.subscribeToStream("burst", listener).get();
+      Subscription subscription = store.subscribeToStream("burst", listener).get();
       String prefix = "burst-" + client + "-" + bytes + "-";
       byte[] data = new byte[bytes];
       burst(
@@ -102,6 +97,7 @@ record OrdinaryWork(Target target) implements RecipeBook {
       assertThat(burst(count, i -> store.readStream(prefix + i, ReadStreamOptions.get())))
           .allMatch(read -> read.getEvents().size() == events);
       assertThat(dropped).isNotDone();
+      subscription.stop();
     } finally {
       store.shutdown().get();
     }

@@ -110,16 +110,26 @@ public final class Budget {
 
   /** Reserves more bytes, whether or not other claims wait. */
   boolean tryReserve(Reservation claim, long bytes) {
-    if (claim.bytes() + bytes > MemoryPool.SMALL_BYTES
-        && (isFullWithout(claim.bytes()) || bytes > pool.availableBytes())) {
+    long total = claim.bytes() + bytes;
+    if (isFullFor(total, claim.bytes())
+        || (total > MemoryPool.SMALL_BYTES && bytes > pool.availableBytes())) {
       pool.countDenial();
       return false;
     }
     return claim.tryReserve(bytes);
   }
 
-  boolean isFullWithout(long heldBytes) {
-    return usedBytes.get() - heldBytes >= limitBytes();
+  /**
+   * A small claim may exceed the limit. A small page does so only while as much is still free,
+   * because a read can wait, and an append that has been parsed cannot.
+   */
+  boolean isFullFor(long claimBytes, long heldBytes) {
+    boolean isSmall = claimBytes <= MemoryPool.SMALL_BYTES;
+    if (isSmall && (part != Part.EVENT_PAGES || claimBytes <= CallMemory.TINY_BYTES)) {
+      return false;
+    }
+    long limit = limitBytes();
+    return usedBytes.get() - heldBytes >= limit && (!isSmall || pool.availableBytes() < limit);
   }
 
   /** Waits in line and reserves bytes. The timeout starts again whenever the line moves. */

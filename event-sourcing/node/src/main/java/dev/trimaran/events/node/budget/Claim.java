@@ -1,7 +1,6 @@
 package dev.trimaran.events.node.budget;
 
 import dev.trimaran.base.memory.Holder;
-import dev.trimaran.base.memory.MemoryPool;
 import dev.trimaran.base.memory.Policy;
 import dev.trimaran.base.memory.Reservation;
 import dev.trimaran.events.node.model.ReadMeter;
@@ -118,8 +117,8 @@ public final class Claim implements Holder, AutoCloseable {
   }
 
   private boolean mayKeepPage(long bytes) {
-    return bytes <= MemoryPool.SMALL_BYTES
-        || !(budget.hasLine(bytes) || budget.isFullWithout(bytes()));
+    return bytes <= CallMemory.TINY_BYTES
+        || !(budget.hasLine(bytes) || budget.isFullFor(bytes, bytes()));
   }
 
   /** Counts more bytes, even beyond the limit. */
