@@ -1,5 +1,7 @@
 package dev.trimaran.base;
 
+import java.util.function.Supplier;
+
 /**
  * Assertions that are always enabled. Use {@link #that} for internal invariants: a failure
  * indicates a bug in Trimaran and stops the node. Use {@link #argument} to validate arguments: a
@@ -30,6 +32,13 @@ public final class Checks {
   public static void argument(boolean condition, String requirement) {
     if (!condition) {
       throw new IllegalArgumentException(requirement);
+    }
+  }
+
+  /** Like {@link #argument(boolean, String)}, for a hot path that must not build the message. */
+  public static void argument(boolean condition, Supplier<String> requirement) {
+    if (!condition) {
+      throw new IllegalArgumentException(requirement.get());
     }
   }
 }

@@ -44,7 +44,13 @@ public final class Reservation implements AutoCloseable {
   }
 
   /** Sets the size, even beyond the limit. This is for a holder that measures itself. */
-  public synchronized void set(long bytes) {
+  public void set(long bytes) {
+    if (bytes != held) {
+      resize(bytes);
+    }
+  }
+
+  private synchronized void resize(long bytes) {
     long change = bytes - held;
     if (change != 0 && !isClosed) {
       Checks.that(bytes >= 0, "no more is released than was reserved", -change, held);

@@ -91,9 +91,10 @@ public final class CommandLimits {
       }
     }
     Checks.argument(!append.writes().isEmpty(), "an append must name at least one stream");
-    Checks.argument(
-        events <= limits.appendEvents(),
-        "the append has " + events + " events, but appendEvents allows " + limits.appendEvents());
+    if (events > limits.appendEvents()) {
+      throw new IllegalArgumentException(
+          "the append has " + events + " events, but appendEvents allows " + limits.appendEvents());
+    }
     if (append.condition() != null) {
       Checks.argument(
           append.condition().after() >= -1,
@@ -145,10 +146,11 @@ public final class CommandLimits {
     text("the event type", event.type(), limits);
     Checks.argument(
         event.tags().size() <= limits.tags(),
-        "the event has "
-            + event.tags().size()
-            + " tags, but the limit on tags is "
-            + limits.tags());
+        () ->
+            "the event has "
+                + event.tags().size()
+                + " tags, but the limit on tags is "
+                + limits.tags());
     for (String tag : event.tags()) {
       Checks.argument(!tag.isEmpty(), "a tag must not be empty");
       text("a tag", tag, limits);
@@ -156,17 +158,18 @@ public final class CommandLimits {
     long bytes = (long) event.data().length + event.metadata().length;
     Checks.argument(
         bytes <= limits.eventBytes(),
-        "the event has " + bytes + " bytes, but eventBytes allows " + limits.eventBytes());
+        () -> "the event has " + bytes + " bytes, but eventBytes allows " + limits.eventBytes());
   }
 
   private static void text(String description, String text, EventLimits limits) {
     int bytes = text.length() * 3L <= limits.streamNameBytes() ? 0 : text.getBytes(UTF_8).length;
     Checks.argument(
         bytes <= limits.streamNameBytes(),
-        description
-            + " has "
-            + bytes
-            + " bytes, but streamNameBytes allows "
-            + limits.streamNameBytes());
+        () ->
+            description
+                + " has "
+                + bytes
+                + " bytes, but streamNameBytes allows "
+                + limits.streamNameBytes());
   }
 }

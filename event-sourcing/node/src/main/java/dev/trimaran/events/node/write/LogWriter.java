@@ -77,10 +77,11 @@ public final class LogWriter implements EventWriter {
     byte[] bytes = CommandCodec.encode(command, agreed);
     Checks.argument(
         bytes.length <= limits.appendBytes(),
-        "the append has "
-            + bytes.length
-            + " bytes, but appendBytes allows "
-            + limits.appendBytes());
+        () ->
+            "the append has "
+                + bytes.length
+                + " bytes, but appendBytes allows "
+                + limits.appendBytes());
     return bytes;
   }
 
