@@ -72,7 +72,7 @@ public final class Admission {
     pool = memory.pool(Purpose.CONNECTIONS);
     buffers = new MessagePool(memory, Purpose.RECEIVE_BUFFERS);
     heap = new MessagePool(memory, Purpose.REQUESTS);
-    turns = new UploadTurns(heap.pool);
+    turns = new UploadTurns(heap.pool, guard);
     transportPools = List.of(buffers.pool, heap.pool, memory.pool(Purpose.SEND_BUFFERS));
   }
 

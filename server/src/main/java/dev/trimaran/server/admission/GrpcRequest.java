@@ -67,7 +67,7 @@ final class GrpcRequest implements IncomingMessage.Receiver, Holder {
   private boolean isWaiting;
 
   private boolean hasReceivedEnd;
-  private boolean hasTurn;
+  private UploadTurns.@Nullable Turn turn;
 
   /** Whether gRPC gets no more data. */
   private boolean isFinished;
@@ -184,11 +184,13 @@ final class GrpcRequest implements IncomingMessage.Receiver, Holder {
       transport.forward(stream, prefix.retainedDuplicate(), false); // gRPC reports its own limit.
     } else if (unparsed.get() >= MAX_UNPARSED
         || (PREFIX_BYTES + length >= MERGED_BYTES && Math.min(smallChunks, unparsed.get()) > 1)
-        || !(type.isBidirectional() ? transport.tryStartExchange(stream) : mayUpload())) {
+        || (type.isBidirectional() && !transport.tryStartExchange(stream))) {
       isWaiting = true;
       var unused =
           transport.connection().loop().schedule(this::resume, retryMs, TimeUnit.MILLISECONDS);
       retryMs = Math.min(MAX_RETRY_MS, retryMs + retryMs / 2 + 1);
+    } else if (!type.isBidirectional() && !tryTakeTurn()) {
+      isWaiting = true;
     } else {
       retryMs = 0;
       forwardedChunks = 0;
@@ -202,12 +204,15 @@ final class GrpcRequest implements IncomingMessage.Receiver, Holder {
   }
 
   /** A call needs a turn for further messages once it has sent half a window. */
-  private boolean mayUpload() {
-    if (!hasTurn && admittedBytes > Http2Admission.STREAM_WINDOW_BYTES / 2 && !hasReceivedEnd) {
-      hasTurn = transport.connection().admission.turns.tryTake(type.maxBytes(), System.nanoTime());
-      return hasTurn;
+  private boolean tryTakeTurn() {
+    if (turn != null || admittedBytes <= Http2Admission.STREAM_WINDOW_BYTES / 2 || hasReceivedEnd) {
+      return true;
     }
-    return true;
+    ClientConnection connection = transport.connection();
+    turn =
+        connection.admission.turns
+        .new Turn(type.maxBytes(), () -> connection.execute(this::resume));
+    return turn.tryTake();
   }
 
   private void append(IncomingMessage current, ByteBuf data) {
@@ -235,11 +240,13 @@ final class GrpcRequest implements IncomingMessage.Receiver, Holder {
   }
 
   private void deliver(IncomingMessage current) {
-    if (!current.reserveParsed(type, PREFIX_BYTES, prefix.getByte(0) == 1)) {
+    boolean isCompressed = prefix.getByte(0) == 1;
+    boolean isKept = onlyRequest == null && type.method().getType().clientSendsOneMessage();
+    boolean isDeferred = !isCompressed && !isKept && current.tryDeferHeap();
+    if (!isDeferred && !current.reserveParsed(type, PREFIX_BYTES, isCompressed)) {
       isWaiting = true;
       return;
     }
-    boolean isKept = onlyRequest == null && type.method().getType().clientSendsOneMessage();
     var last = new LastChunk(current, isKept);
     if (isKept) {
       onlyRequest = last;
@@ -252,6 +259,9 @@ final class GrpcRequest implements IncomingMessage.Receiver, Holder {
     unparsed.incrementAndGet();
     unparsedBytes.addAndGet(current.receivedBytes());
     transport.forward(stream, last, false);
+    if (isDeferred) {
+      current.countIfUnparsed();
+    }
   }
 
   @Override
@@ -269,9 +279,8 @@ final class GrpcRequest implements IncomingMessage.Receiver, Holder {
     isClosed = true;
     transport.connection().guard().unwatch(this);
     held.clear();
-    if (hasTurn) {
-      hasTurn = false;
-      transport.connection().admission.turns.release();
+    if (turn != null) {
+      turn.close();
     }
     IncomingMessage current = message;
     if (current != null) {

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
@@ -133,6 +134,22 @@ public final class IncomingMessage {
       heap = claim(connection.admission.heap, parsedBytes);
     }
     return isGranted(connection.admission.heap);
+  }
+
+  /**
+   * Most tiny messages are parsed while they are passed on, so a quiet node need not reserve their
+   * heap. If this method returns true, pass the message on, and then call {@link #countIfUnparsed}.
+   */
+  boolean tryDeferHeap() {
+    if (heap != null || length > TINY_BYTES || !connection.admission.isQuiet()) {
+      return false;
+    }
+    heap = connection.admission.heap.pool.newReservation();
+    return true;
+  }
+
+  void countIfUnparsed() {
+    Objects.requireNonNull(heap).add(maxParsedBytes(length));
   }
 
   /** Reserves the heap to parse the protobuf message that starts at the given offset. */

@@ -1,7 +1,11 @@
 package dev.trimaran.server.admission;
 
+import dev.trimaran.base.memory.MemoryGuard;
 import dev.trimaran.base.memory.MemoryPool;
-import java.util.concurrent.TimeUnit;
+import dev.trimaran.base.memory.MemoryQueue;
+import dev.trimaran.base.memory.Policy;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Limits how many calls at once send a large request as a stream of messages, such as the events of
@@ -10,28 +14,64 @@ import java.util.concurrent.TimeUnit;
  */
 final class UploadTurns {
 
-  /** A further call gets a turn after this time, so that slow clients cannot stop the others. */
-  private static final long OVERTAKE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-
   private final MemoryPool pool;
-  private int uploads;
-  private long takenNanos;
+  private final MemoryGuard guard;
+  private final MemoryQueue.Line line;
+  private final AtomicInteger uploads = new AtomicInteger();
 
-  UploadTurns(MemoryPool pool) {
+  UploadTurns(MemoryPool pool, MemoryGuard guard) {
     this.pool = pool;
+    this.guard = guard;
+    this.line = new MemoryQueue.Line(pool);
   }
 
-  synchronized boolean tryTake(int maxBytes, long nowNanos) {
-    if ((long) uploads * maxBytes > pool.availableBytes()
-        && nowNanos - takenNanos < OVERTAKE_NANOS) {
+  /**
+   * The turn of one call. It is closed when the call ends, before the call's memory is released.
+   */
+  final class Turn implements MemoryQueue.Request {
+    private final int maxBytes;
+    private final Runnable onGranted;
+    private MemoryQueue.@Nullable Waiter waiter;
+    private boolean isHeld;
+    private boolean isClosed;
+
+    Turn(int maxBytes, Runnable onGranted) {
+      this.maxBytes = maxBytes;
+      this.onGranted = onGranted;
+    }
+
+    /** Takes the turn, or returns false and runs {@code onGranted} later on another thread. */
+    boolean tryTake() {
+      if (line.isEmpty() && tryGrant(false)) {
+        return true;
+      }
+      waiter = guard.await(line, 0, Policy.UPLOAD_WAIT, this);
       return false;
     }
-    uploads++;
-    takenNanos = nowNanos;
-    return true;
-  }
 
-  synchronized void release() {
-    uploads--;
+    @Override
+    public synchronized boolean tryGrant(boolean isLastAttempt) {
+      if (!isClosed
+          && (isLastAttempt || (long) uploads.get() * maxBytes <= pool.availableBytes())) {
+        uploads.incrementAndGet();
+        isHeld = true;
+      }
+      return isHeld;
+    }
+
+    @Override
+    public void decided(boolean isGranted) {
+      onGranted.run();
+    }
+
+    synchronized void close() {
+      isClosed = true;
+      if (isHeld) {
+        isHeld = false;
+        uploads.decrementAndGet();
+      } else if (waiter != null) {
+        waiter.cancel();
+      }
+    }
   }
 }

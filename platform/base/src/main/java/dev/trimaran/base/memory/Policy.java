@@ -22,6 +22,9 @@ public final class Policy {
   /** The same for other responses. It exceeds the timeout of every stall. */
   public static final Duration RESPONSE_WAIT = Duration.ofSeconds(25);
 
+  /** How long slow clients can keep another call from sending a request of many messages. */
+  public static final Duration UPLOAD_WAIT = Duration.ofMillis(500);
+
   /** The timeout of every stall while the node exceeds a limit. Replicated data cannot wait. */
   static final Duration EXCESS_STALL = Duration.ofSeconds(2);
 
