@@ -7,10 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.trimaran.events.toolkit.EventStore;
 import dev.trimaran.events.toolkit.log.Append;
+import dev.trimaran.events.toolkit.log.AppendResult;
 import dev.trimaran.events.toolkit.log.ContentType;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
+import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
 import dev.trimaran.events.toolkit.projection.JdbcDatabase;
 import dev.trimaran.io.loopback.FreePorts;
@@ -18,6 +20,7 @@ import dev.trimaran.testsupport.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.util.List;
 import java.util.UUID;
 import java.util.zip.GZIPInputStream;
@@ -64,6 +67,25 @@ final class ReleasedSchemaIT extends EventLogContract {
   @Override
   public EventLog log() {
     return log;
+  }
+
+  @Test
+  void aTransactionKeepsTheLockOnlyAfterItHasWritten() throws Exception {
+    var event =
+        new ProposedEvent(
+            UUID.randomUUID(), "A", ContentType.JSON, new byte[0], new byte[0], List.of());
+    try (Connection connection = pool.getConnection()) {
+      connection.setAutoCommit(false);
+      EventLog view = log.inTransaction(connection);
+      assertThat(view.append(Append.to("joined", ExpectedRevision.STREAM_EXISTS, List.of(event))))
+          .isInstanceOf(AppendResult.Refused.class);
+      server.execute("SELECT FROM trimaran.event_log FOR UPDATE NOWAIT");
+      view.append(Append.to("joined", ExpectedRevision.NO_STREAM, List.of(event)));
+      assertThatThrownBy(() -> log.append(Append.limit("joined", 1)))
+          .hasMessageContaining("open transaction");
+      connection.commit();
+    }
+    assertThat(log.read(Read.stream("joined")).events()).hasSize(1);
   }
 
   @Test

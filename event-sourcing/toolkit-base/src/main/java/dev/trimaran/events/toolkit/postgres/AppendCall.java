@@ -29,6 +29,7 @@ import java.util.StringJoiner;
 final class AppendCall {
 
   private static final long NOT_VIOLATED = -2;
+  private static final String ARRAYS = ",?,?,?,?,?,?,?,?,?,?::uuid[],?,?,?,?,?";
 
   private final List<Append> appends;
   private final List<StreamAppend> writes = new ArrayList<>();
@@ -65,15 +66,10 @@ final class AppendCall {
       throws SQLException {
     boolean independent = isIndependent();
     boolean single = independent && writes.size() == 1 && events.size() == 1;
-    String common = "(" + Schema.FORMAT + ",'" + lockTimeout.toMillis() + "',";
+    String common = firstArguments(lockTimeout);
     String call = "SELECT " + schema.quoted();
     if (!single) {
-      call +=
-          ".append_events"
-              + common
-              + independent
-              + ",?,?,?,?,?,?,?,?,?,?::uuid[],?,?,?,?,?) WHERE "
-              + mark.appendGuard();
+      call += ".append_events" + common + independent + ARRAYS + ") WHERE " + mark.appendGuard();
     } else if (schema.has(Schema.GUARDED_APPEND)) {
       call += ".append_guarded" + common + "?,?,?,?,?,?,?,?,?,?)";
     } else {
@@ -84,9 +80,7 @@ final class AppendCall {
       if (single) {
         bindSingle(statement);
       } else {
-        bindAppends(statement);
-        bindWrites(statement);
-        bindEvents(statement);
+        bindArrays(statement);
       }
       mark.bind(statement, single ? 9 : 16);
       if (!statement.execute()) {
@@ -97,12 +91,59 @@ final class AppendCall {
         if (result == null) {
           throw mark.explain(connection);
         }
-        Long[] numbers = (Long[]) result.getArray();
-        return numbers.length == 1
-            ? allWritten(numbers[0])
-            : results(Arrays.asList(numbers).iterator());
+        return results(result);
       }
     }
+  }
+
+  /** Sends one append as one statement of the application's transaction. */
+  AppendResult executeIn(TransactionLog log) throws SQLException {
+    String sql =
+        "SELECT * FROM "
+            + log.schema().quoted()
+            + ".append_in_transaction"
+            + firstArguments(log.lockTimeout())
+            + isIndependent()
+            + ARRAYS
+            + ",?,?,?)";
+    try (PreparedStatement statement = log.connection().prepareStatement(sql)) {
+      bindArrays(statement);
+      log.mark().bind(statement, 16);
+      statement.setLong(18, log.idleTimeout().toMillis());
+      try (ResultSet row = statement.executeQuery()) {
+        row.next();
+        String state = row.getString("error_state");
+        if (state != null) {
+          throw new SQLException(row.getString("error_message"), state);
+        }
+        Array result = row.getArray("result");
+        if (result == null) {
+          throw log.mark().explain(log.connection());
+        }
+        String transaction = row.getString("transaction_id");
+        if (transaction != null) {
+          log.transactions().recordLock(transaction);
+        }
+        return results(result).getFirst();
+      }
+    }
+  }
+
+  private static String firstArguments(Duration lockTimeout) {
+    return "(" + Schema.FORMAT + ",'" + lockTimeout.toMillis() + "',";
+  }
+
+  private void bindArrays(PreparedStatement statement) throws SQLException {
+    bindAppends(statement);
+    bindWrites(statement);
+    bindEvents(statement);
+  }
+
+  private List<AppendResult> results(Array result) throws SQLException {
+    Long[] numbers = (Long[]) result.getArray();
+    return numbers.length == 1
+        ? allWritten(numbers[0])
+        : results(Arrays.asList(numbers).iterator());
   }
 
   /**

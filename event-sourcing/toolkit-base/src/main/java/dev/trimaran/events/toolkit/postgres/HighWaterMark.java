@@ -39,6 +39,11 @@ final class HighWaterMark {
     latest.updateAndGet(seen -> position > seen.position ? new Seen(position, id) : seen);
   }
 
+  /** Returns whether this instance has seen an event after a position. */
+  boolean isBeyond(long position) {
+    return !hasLostEvents && latest.get().position > position;
+  }
+
   /** Returns a condition with the two parameters of {@link #bind}. */
   private String isIntact() {
     return schema.has(Schema.ERASURE)

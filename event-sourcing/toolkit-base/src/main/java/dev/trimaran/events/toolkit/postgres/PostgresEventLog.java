@@ -133,17 +133,26 @@ public final class PostgresEventLog implements EventLog {
         return true;
       });
     }
-    AppendResult result = connections.retrying(true, inDoubt -> attempt(append, inDoubt));
-    if (result instanceof AppendResult.Written written) {
-      if (!written.repeated()) {
-        append.writes().reversed().stream()
-            .filter(write -> !write.events().isEmpty())
-            .findFirst()
-            .ifPresent(last -> mark.observe(written.position(), last.events().getLast().id()));
+    wakeups.beginAppend();
+    try {
+      AppendResult result = connections.retrying(true, inDoubt -> attempt(append, inDoubt));
+      if (result instanceof AppendResult.Written written) {
+        observe(append, written);
       }
-      wakeups.committed(written.position());
+      return result;
+    } finally {
+      wakeups.endAppend();
     }
-    return result;
+  }
+
+  private void observe(Append append, AppendResult.Written written) {
+    if (!written.repeated()) {
+      append.writes().reversed().stream()
+          .filter(write -> !write.events().isEmpty())
+          .findFirst()
+          .ifPresent(last -> mark.observe(written.position(), last.events().getLast().id()));
+    }
+    wakeups.committed(written.position());
   }
 
   private AppendResult attempt(Append append, boolean inDoubt) throws SQLException {
@@ -247,7 +256,9 @@ public final class PostgresEventLog implements EventLog {
   @Override
   public boolean awaitBeyond(long position, Duration wait) throws InterruptedException {
     Checks.argument(!wait.isNegative(), "the timeout must not be negative");
-    return wakeups.awaitBeyond(position, Timeouts.clamp(wait), this::lastPosition);
+    connections.checkOpen();
+    return wakeups.awaitBeyond(
+        position, Timeouts.clamp(wait), () -> mark.isBeyond(position) || lastPosition() > position);
   }
 
   private long lastPosition() {

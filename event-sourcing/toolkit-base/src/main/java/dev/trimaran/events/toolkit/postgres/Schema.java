@@ -24,13 +24,16 @@ final class Schema {
    * The version of the functions. Increase it with every change of their scripts. A released
    * function keeps its signature and its results, because older instances go on calling it.
    */
-  static final int FUNCTIONS = 3;
+  static final int FUNCTIONS = 4;
 
   /** The version that added subjects, erasure, {@code has_event} and the view. */
   static final int ERASURE = 2;
 
   /** The version that added {@code append_guarded}. */
   static final int GUARDED_APPEND = 3;
+
+  /** The version that added {@code append_in_transaction}. */
+  static final int APPEND_IN_TRANSACTION = 4;
 
   private static final System.Logger LOG = System.getLogger(PostgresEventLog.class.getName());
   private static final int MIN_SERVER_VERSION = 13;
@@ -170,6 +173,9 @@ final class Schema {
   private String drawbacks(Connection connection) throws SQLException {
     if (!has(ERASURE)) {
       return "erasure and the view events_json are unavailable";
+    }
+    if (has(GUARDED_APPEND) && !isSampled(connection)) {
+      return "commands and projections are slower";
     }
     String samples = "erased data can remain in pg_stats";
     return hasRows(connection, eventsWhere("relrowsecurity"))

@@ -50,17 +50,28 @@ record TransactionLog(
   @Override
   public AppendResult append(Append append) {
     boolean hasSubject = Restrictions.check(append);
-    return write(
-        same -> {
-          if (hasSubject) {
-            schema.require(same, Schema.ERASURE, "an event with a $subject");
-          }
-          mark.checkReached(same, append.condition());
-          return new AppendCall(List.of(append))
-              .execute(same, schema, mark, lockTimeout, false)
-              .getFirst();
-        },
-        AppendResult.Written.class::isInstance);
+    var call = new AppendCall(List.of(append));
+    try {
+      checkTransaction();
+      if (hasSubject) {
+        schema.require(connection, Schema.ERASURE, "an event with a $subject");
+      }
+      mark.checkReached(connection, append.condition());
+      return schema.has(Schema.APPEND_IN_TRANSACTION)
+          ? call.executeIn(this)
+          : write(
+              same -> call.execute(same, schema, mark, lockTimeout, false).getFirst(),
+              AppendResult.Written.class::isInstance);
+    } catch (SQLException e) {
+      throw Failures.translate(e);
+    }
+  }
+
+  private void checkTransaction() throws SQLException {
+    RequestLimits.check(
+        !connection.getAutoCommit(),
+        "the connection is in auto-commit mode, so it has no transaction to append "
+            + "in; call setAutoCommit(false) first");
   }
 
   @Override
@@ -76,10 +87,7 @@ record TransactionLog(
    */
   private <T> T write(Connections.Work<T> work, Predicate<T> hasChanged) {
     try (Statement statement = connection.createStatement()) {
-      RequestLimits.check(
-          !connection.getAutoCommit(),
-          "the connection is in auto-commit mode, so it has no transaction to append "
-              + "in; call setAutoCommit(false) first");
+      checkTransaction();
       statement.execute(
           "SAVEPOINT trimaran_append;"
               + ALLOW_PREPARE

@@ -10,7 +10,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +37,8 @@ final class Wakeups {
   private final Schema schema;
   private final Duration pollInterval;
   private final Set<Waiter> waiters = ConcurrentHashMap.newKeySet();
+  private final AtomicInteger appends = new AtomicInteger();
+  private final AtomicBoolean isNotified = new AtomicBoolean();
   private volatile long lastWaitNanos = System.nanoTime();
   private volatile long listenAfterNanos = System.nanoTime();
   private @Nullable Thread listener;
@@ -55,7 +59,7 @@ final class Wakeups {
     this.pollInterval = pollInterval;
   }
 
-  boolean awaitBeyond(long position, Duration timeout, LongSupplier lastPosition)
+  boolean awaitBeyond(long position, Duration timeout, BooleanSupplier hasEvent)
       throws InterruptedException {
     long deadline = System.nanoTime() + timeout.toNanos();
     var waiter = new Waiter(position);
@@ -63,7 +67,7 @@ final class Wakeups {
     waiters.add(waiter);
     try {
       checkInterrupt();
-      while (!waiter.passed && lastPosition.getAsLong() <= position) {
+      while (!waiter.passed && !hasEvent.getAsBoolean()) {
         long remaining = deadline - System.nanoTime();
         if (remaining <= 0) {
           return false;
@@ -87,6 +91,25 @@ final class Wakeups {
   private static void checkInterrupt() throws InterruptedException {
     if (Thread.interrupted()) {
       throw new InterruptedException("interrupted while waiting for events");
+    }
+  }
+
+  /**
+   * Holds notifications back until {@link #endAppend}. The append's own notification can overtake
+   * its result, and would make the subscribers ask the database for what this log is about to know.
+   */
+  void beginAppend() {
+    appends.incrementAndGet();
+  }
+
+  void endAppend() {
+    appends.decrementAndGet();
+    passNotification();
+  }
+
+  private void passNotification() {
+    if (isNotified.getAndSet(false)) {
+      wakeAll();
     }
   }
 
@@ -160,7 +183,10 @@ final class Wakeups {
       }
       if (getNotifications.invoke(driver, RECEIVE_MS) instanceof Object[] received
           && received.length > 0) {
-        wakeAll();
+        isNotified.set(true);
+        if (appends.get() == 0) {
+          passNotification();
+        }
       }
     }
     return Duration.ZERO;

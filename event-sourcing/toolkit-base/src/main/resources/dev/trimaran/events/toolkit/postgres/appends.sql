@@ -255,6 +255,44 @@ BEGIN
     ARRAY[e_tags::text], ARRAY[e_data], ARRAY[e_metadata]);
 END $fn$;
 
+-- Calls append_events in the application's transaction, which then needs no savepoint. If the append
+-- is rejected or fails, the block's rollback releases the lock, and the transaction stays usable.
+-- Only a written append returns the transaction's ID. All results are null if the log has lost events.
+CREATE OR REPLACE FUNCTION {schema}.append_in_transaction(
+  client_format integer, lock_timeout_ms text, independent boolean,
+  a_first integer[], a_query text[], a_after bigint[], a_flush boolean[],
+  w_first integer[], w_stream text[], w_expected bigint[], w_offset integer[],
+  e_write integer[], e_id uuid[], e_json boolean[], e_type text[], e_tags text[], e_data bytea[],
+  e_metadata bytea[], seen_position bigint, seen_id uuid, idle_ms bigint,
+  OUT result bigint[], OUT transaction_id xid, OUT error_state text, OUT error_message text)
+LANGUAGE plpgsql AS $fn$
+DECLARE
+  ignored text;
+BEGIN
+  -- A transaction that has notified cannot be prepared, so subscribers poll where XA is possible.
+  IF current_setting('max_prepared_transactions') <> '0' THEN
+    ignored := set_config('trimaran.notify', 'off', true);
+  END IF;
+  IF independent AND cardinality(e_id) = 1 THEN
+    result := {schema}.append_guarded(client_format, lock_timeout_ms, w_stream[1], w_expected[1], e_id[1],
+      e_json[1], e_type[1], coalesce(e_tags[1], '{}')::text[], e_data[1], e_metadata[1], seen_position, seen_id);
+  ELSIF {schema}.has_event(seen_position, seen_id) OR pg_is_in_recovery()
+      OR current_setting('transaction_isolation') NOT LIKE 'read %' THEN
+    result := {schema}.append_events(client_format, lock_timeout_ms, independent, a_first, a_query, a_after,
+      a_flush, w_first, w_stream, w_expected, w_offset, e_write, e_id, e_json, e_type, e_tags, e_data, e_metadata);
+  END IF;
+  IF result IS NULL OR result[cardinality(result) - 1] > 1 THEN RAISE SQLSTATE 'TR006'; END IF;
+  -- Keeps a frozen client from holding the lock forever. A shorter timeout stays in effect.
+  IF current_setting('idle_in_transaction_session_timeout')::interval
+      NOT BETWEEN '1 ms' AND idle_ms * interval '1 ms' THEN
+    ignored := set_config('idle_in_transaction_session_timeout', idle_ms::text, true);
+  END IF;
+  transaction_id := pg_current_xact_id()::xid;
+EXCEPTION
+  WHEN SQLSTATE 'TR006' THEN NULL;
+  WHEN OTHERS OR query_canceled THEN error_state := SQLSTATE; error_message := SQLERRM;
+END $fn$;
+
 -- The shortcut that releases before 0.6.0 call.
 CREATE OR REPLACE FUNCTION {schema}.append_event(
   client_format integer, lock_timeout_ms text, name text, expected bigint,

@@ -101,11 +101,13 @@ END $fn$;
 -- Both read functions are STABLE, so all of their statements see one snapshot. The first row is a
 -- header. Its position is the end of the log or stream. Its revision is the position or revision
 -- of the final event in the direction of the read, or -1 if that event is not known.
+-- A loop ends the page at its size, which is faster than a window function.
 CREATE OR REPLACE FUNCTION {schema}.read_matching(query text, start bigint, forwards boolean, n integer, bytes bigint)
 RETURNS SETOF {schema}.events LANGUAGE plpgsql STABLE
 {plans} AS $fn$
 DECLARE
   header {schema}.events;
+  event {schema}.events;
   hits record;
 BEGIN
   header.position := coalesce((SELECT e.position FROM {schema}.events e ORDER BY 1 DESC LIMIT 1), -1);
@@ -113,11 +115,12 @@ BEGIN
     header.revision := (SELECT e.position FROM {schema}.events e
       WHERE e.position >= start AND e.type NOT LIKE '$%' ORDER BY 1 DESC LIMIT 1);
     RETURN NEXT header;
-    RETURN QUERY SELECT s.position, revision, created, id, is_json, stream, type, tags, data, metadata FROM (
-        SELECT *,
-          sum(length(data) + length(metadata)) OVER (ORDER BY e.position ROWS UNBOUNDED PRECEDING) total
-        FROM {schema}.events e WHERE e.position >= start AND e.type NOT LIKE '$%' ORDER BY 1 LIMIT n) s
-      WHERE total - length(data) - length(metadata) < bytes;
+    FOR event IN SELECT * FROM {schema}.events e
+        WHERE e.position >= start AND e.type NOT LIKE '$%' ORDER BY 1 LIMIT n LOOP
+      RETURN NEXT event;
+      bytes := bytes - length(event.data) - length(event.metadata);
+      EXIT WHEN bytes <= 0;
+    END LOOP;
     RETURN;
   END IF;
   hits := {schema}.find_events(query::jsonb, least(start, header.position + 1), forwards, n);
@@ -125,11 +128,12 @@ BEGIN
     WHEN hits.complete THEN hits.positions[cardinality(hits.positions)]
     WHEN forwards THEN header.position ELSE -1 END;
   RETURN NEXT header;
-  RETURN QUERY SELECT s.position, revision, created, id, is_json, stream, type, tags, data, metadata FROM (
-      SELECT e.*, sum(length(data) + length(metadata)) OVER (ROWS UNBOUNDED PRECEDING) AS total
-      FROM unnest(hits.positions) p,
-        LATERAL (SELECT * FROM {schema}.events e WHERE e.position = p OFFSET 0) e) s
-    WHERE total - length(data) - length(metadata) < bytes;
+  FOR event IN SELECT e.* FROM unnest(hits.positions) p,
+      LATERAL (SELECT * FROM {schema}.events e WHERE e.position = p OFFSET 0) e LOOP
+    RETURN NEXT event;
+    bytes := bytes - length(event.data) - length(event.metadata);
+    EXIT WHEN bytes <= 0;
+  END LOOP;
 END $fn$;
 
 CREATE OR REPLACE FUNCTION {schema}.read_stream(name text, start bigint, forwards boolean, n integer, bytes bigint)
@@ -137,6 +141,7 @@ RETURNS SETOF {schema}.events LANGUAGE plpgsql STABLE
 {plans} AS $fn$
 DECLARE
   header {schema}.events;
+  event {schema}.events;
   limits {schema}.stream_limits;
   oldest bigint;
   newest bigint;
@@ -150,18 +155,19 @@ BEGIN
   header.revision := CASE WHEN forwards THEN newest ELSE oldest END;
   RETURN NEXT header;
   IF forwards THEN
-    RETURN QUERY SELECT s.position, revision, created, id, is_json, stream, type, tags, data, metadata FROM (
-        SELECT *, sum(length(data) + length(metadata)) OVER (ORDER BY revision ROWS UNBOUNDED PRECEDING) total
-        FROM {schema}.events WHERE stream = name AND revision BETWEEN greatest(start, oldest) AND newest
-        ORDER BY revision LIMIT n) s
-      WHERE total - length(data) - length(metadata) < bytes;
+    FOR event IN SELECT * FROM {schema}.events
+        WHERE stream = name AND revision BETWEEN greatest(start, oldest) AND newest ORDER BY revision LIMIT n LOOP
+      RETURN NEXT event;
+      bytes := bytes - length(event.data) - length(event.metadata);
+      EXIT WHEN bytes <= 0;
+    END LOOP;
   ELSE
-    RETURN QUERY SELECT s.position, revision, created, id, is_json, stream, type, tags, data, metadata FROM (
-        SELECT *,
-          sum(length(data) + length(metadata)) OVER (ORDER BY revision DESC ROWS UNBOUNDED PRECEDING) total
-        FROM {schema}.events WHERE stream = name AND revision BETWEEN oldest AND least(start, newest)
-        ORDER BY revision DESC LIMIT n) s
-      WHERE total - length(data) - length(metadata) < bytes;
+    FOR event IN SELECT * FROM {schema}.events
+        WHERE stream = name AND revision BETWEEN oldest AND least(start, newest) ORDER BY revision DESC LIMIT n LOOP
+      RETURN NEXT event;
+      bytes := bytes - length(event.data) - length(event.metadata);
+      EXIT WHEN bytes <= 0;
+    END LOOP;
   END IF;
 END $fn$;
 
