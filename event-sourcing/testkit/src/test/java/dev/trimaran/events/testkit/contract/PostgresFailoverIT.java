@@ -4,12 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.trimaran.events.toolkit.EventStore;
+import dev.trimaran.events.toolkit.decider.Decider;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.AppendResult;
 import dev.trimaran.events.toolkit.log.EventQuery;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.Read;
+import dev.trimaran.events.toolkit.memory.MemoryEventLog;
 import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
+import dev.trimaran.events.toolkit.projection.Projection;
+import dev.trimaran.events.toolkit.projection.Projector;
+import dev.trimaran.events.toolkit.projection.RunningProjection;
+import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.testsupport.Await;
 import dev.trimaran.testsupport.PostgresServer;
@@ -26,6 +33,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A streaming standby falls behind and is then promoted. */
 class PostgresFailoverIT {
   private static final Read EVERYTHING = Read.matching(EventQuery.ALL);
+
+  record Counted() {}
 
   private final org.postgresql.ds.PGSimpleDataSource route =
       new org.postgresql.ds.PGSimpleDataSource();
@@ -97,13 +106,23 @@ class PostgresFailoverIT {
       pool.setDataSource(route);
       pool.setMaximumPoolSize(1);
       pool.setMinimumIdle(0);
+      var other = EventStore.over(new MemoryEventLog(), JsonEvents.of(Counted.class));
+      Decider<Counted, Integer, Counted> counter =
+          Decider.of(0, (event, n) -> List.of(event), (n, event) -> n + 1);
+      RunningProjection counts =
+          Projector.of(other.log(), other.events(), pool)
+              .inline(Projection.named("counts").on(Counted.class, (event, db) -> {}));
+      Callable<Boolean> project =
+          () -> counts.await(other.handle("a", counter, new Counted()).position(), Await.TIMEOUT);
+      assertThat(project.call()).isTrue();
       PostgresEventLog log = open(pool);
       long position = Samples.written(log, one(ExpectedRevision.ANY)).position();
       for (Callable<Boolean> call :
           List.<Callable<Boolean>>of(
+              project,
               () -> log.read(EVERYTHING).last() == position,
               () -> log.read(Read.stream("stock")).last() == 1,
-              () -> log.awaitBeyond(position - 1, Duration.ZERO),
+              () -> !log.awaitBeyond(position, Duration.ZERO),
               () -> log.append(one(ExpectedRevision.exactly(1))) instanceof AppendResult.Written)) {
         route.setUrl(standby.url());
         pool.getHikariPoolMXBean().softEvictConnections();
@@ -113,6 +132,7 @@ class PostgresFailoverIT {
         route.setUrl(primary.url());
         assertThat(call.call()).isTrue();
       }
+      counts.close();
     }
   }
 }

@@ -87,15 +87,13 @@ record CheckpointDetails(
         owner.generation());
   }
 
+  String json() {
+    return JsonMapper.shared().writeValueAsString(this);
+  }
+
   /** Stores these details. The transaction must have locked the partition's checkpoint. */
   void write(Connection db, Ownership owner, int part) throws SQLException {
-    Object[] values = {
-      owner.epoch(),
-      JsonMapper.shared().writeValueAsString(this),
-      owner.projection(),
-      owner.generation(),
-      part
-    };
+    Object[] values = {owner.epoch(), json(), owner.projection(), owner.generation(), part};
     String update =
         """
         UPDATE trimaran_checkpoint_details SET epoch = ?, details = ?

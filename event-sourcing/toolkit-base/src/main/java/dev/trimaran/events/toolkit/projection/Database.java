@@ -48,10 +48,18 @@ final class Database {
 
   /** Opens a connection with auto-commit disabled. */
   Connection open() throws SQLException {
+    return open(true);
+  }
+
+  /** A transaction that begins with a {@link CheckpointUpdate} need not check for a standby. */
+  Connection open(boolean rejectsStandby) throws SQLException {
     Connection db = source.getConnection();
     try {
       db.setAutoCommit(true);
       dialect(db).configure(db);
+      if (rejectsStandby && dialect == Dialect.POSTGRESQL) {
+        Dialect.rejectStandby(db);
+      }
       db.setAutoCommit(false);
       return db;
     } catch (SQLException | RuntimeException | Error e) {

@@ -69,8 +69,12 @@ enum Dialect {
       // With a write-ahead log, readers and the writer do not wait for each other.
       execute(db, "PRAGMA busy_timeout = 10000");
       execute(db, "PRAGMA journal_mode = WAL");
-    } else if (this == POSTGRESQL
-        && Database.query(db, "SELECT pg_is_in_recovery()", row -> row.getBoolean(1)).getFirst()) {
+    }
+  }
+
+  /** Throws if a connection to PostgreSQL leads to a standby. */
+  static void rejectStandby(Connection db) throws SQLException {
+    if (Database.query(db, "SELECT pg_is_in_recovery()", row -> row.getBoolean(1)).getFirst()) {
       db.abort(Runnable::run);
       try {
         db.getNetworkTimeout();
@@ -83,15 +87,12 @@ enum Dialect {
   }
 
   /**
-   * Makes the database abort the current transaction if this process hangs. Otherwise the
-   * transaction would keep locks that another process needs to take over the projection. Only
-   * PostgreSQL supports this timeout.
+   * Makes PostgreSQL abort the current transaction if this process hangs. Otherwise the transaction
+   * would keep locks that another process needs to take over the projection.
    */
-  void setIdleTimeout(Connection db, Duration lease) throws SQLException {
-    if (this == POSTGRESQL) {
-      long millis = Math.min(lease.toMillis(), Integer.MAX_VALUE); // the maximum of this setting
-      execute(db, "SET LOCAL idle_in_transaction_session_timeout = " + millis);
-    }
+  static String idleTimeoutSql(Duration lease) {
+    long millis = Math.min(lease.toMillis(), Integer.MAX_VALUE); // the maximum of this setting
+    return "SET LOCAL idle_in_transaction_session_timeout = " + millis;
   }
 
   /**
@@ -100,8 +101,12 @@ enum Dialect {
    */
   void setLockTimeout(Connection db, Duration timeout) throws SQLException {
     if (this == POSTGRESQL) {
-      execute(db, "SET LOCAL lock_timeout = " + timeout.toMillis());
+      execute(db, lockTimeoutSql(timeout));
     }
+  }
+
+  static String lockTimeoutSql(Duration timeout) {
+    return "SET LOCAL lock_timeout = " + timeout.toMillis();
   }
 
   /**

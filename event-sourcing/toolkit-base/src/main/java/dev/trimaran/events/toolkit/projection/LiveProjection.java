@@ -16,6 +16,7 @@ import dev.trimaran.events.toolkit.worker.core.Task;
 import dev.trimaran.events.toolkit.worker.history.HistoryReader;
 import dev.trimaran.events.toolkit.worker.history.LostHistoryException;
 import java.sql.Connection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 
@@ -91,7 +92,7 @@ final class LiveProjection extends ProjectionAdapter implements Adapter.Committi
       Dialect dialect = context.database().dialect(db);
       monitor.onAbandon(() -> dialect.abort(db));
       monitor.begin(event.stream(), event.position());
-      var model = new ReadModel(db, dialect, NO_OWNER, projection.tables());
+      var model = new ReadModel(db, dialect, NO_OWNER, projection.tables(), new HashMap<>());
       model.beginEvent(event, true);
       projection.apply(event, context.events(), model, monitor);
       model.flush();

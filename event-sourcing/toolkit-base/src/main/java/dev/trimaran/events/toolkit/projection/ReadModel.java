@@ -36,6 +36,7 @@ public final class ReadModel {
   private final Dialect dialect;
   private final Ownership owner;
   private final List<String> tables;
+  private final Map<String, String> resolved;
   private final Map<String, PreparedStatement> statements = new LinkedHashMap<>(16, 0.75f, true);
   private final List<Object[]> effects = new ArrayList<>();
   private @Nullable PreparedStatement queue;
@@ -51,7 +52,17 @@ public final class ReadModel {
    */
   private @Nullable SQLException conflict;
 
-  ReadModel(Connection db, Dialect dialect, Ownership owner, List<String> tables) {
+  /**
+   * Creates an instance. {@code resolved} keeps the statements with their physical table names, so
+   * that later transactions need not parse them again.
+   */
+  ReadModel(
+      Connection db,
+      Dialect dialect,
+      Ownership owner,
+      List<String> tables,
+      Map<String, String> resolved) {
+    this.resolved = resolved;
     this.db = db;
     this.dialect = dialect;
     this.owner = owner;
@@ -233,9 +244,16 @@ public final class ReadModel {
       eldest.next().getValue().close();
       eldest.remove();
     }
-    PreparedStatement statement = db.prepareStatement(validate(sql(sql)));
+    PreparedStatement statement = db.prepareStatement(resolve(sql));
     statements.put(sql, statement);
     return statement;
+  }
+
+  private String resolve(String sql) {
+    if (resolved.size() >= MAX_STATEMENTS) {
+      resolved.clear();
+    }
+    return resolved.computeIfAbsent(sql, text -> validate(sql(text)));
   }
 
   private String validate(String sql) {

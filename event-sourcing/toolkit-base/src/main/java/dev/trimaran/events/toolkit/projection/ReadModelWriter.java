@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -36,12 +37,6 @@ import org.jspecify.annotations.Nullable;
  * <em>quarantined</em>: the stream's remaining events are not applied until the stream is retried.
  */
 final class ReadModelWriter implements AutoCloseable {
-  private static final String ADVANCE_CHECKPOINT =
-      """
-      UPDATE trimaran_checkpoints SET next_position = ?
-      WHERE projection = ? AND generation = ? AND part = ? AND epoch = ?
-        AND next_position = ?\
-      """;
   private static final int VALIDATION_TIMEOUT_SECONDS = 5;
 
   /** A batch takes no further event after this time, or after a quarter of the lease. */
@@ -77,6 +72,10 @@ final class ReadModelWriter implements AutoCloseable {
   private final InterruptibleWaits waits;
   private final BooleanSupplier isOwner;
   private final List<String> tables;
+
+  /** Another partition may use this map through a kept connection. */
+  private final Map<String, String> resolvedSql = new ConcurrentHashMap<>();
+
   private final Map<String, Quarantined> quarantined = new LinkedHashMap<>();
   private final Set<Quarantine.Skipped> skipped = new HashSet<>();
 
@@ -102,7 +101,7 @@ final class ReadModelWriter implements AutoCloseable {
     this.isOwner = isOwner;
     Ownership owner = task.owner();
     try (WriteGate.Turn turn = task.gate().enter(false)) {
-      WriteGate.Link link = turn.borrow();
+      WriteGate.Link link = turn.borrow(true);
       Connection db = link.db;
       try {
         // Use the table names stored in the database instead of parsing the schema again. The
@@ -355,7 +354,7 @@ final class ReadModelWriter implements AutoCloseable {
       throws SQLException {
     WriteGate.Link link;
     try {
-      link = turn.borrow();
+      link = turn.borrow(false);
     } catch (SQLException e) {
       if (turn.lackedConnection()) {
         return new Conflict();
@@ -365,7 +364,9 @@ final class ReadModelWriter implements AutoCloseable {
     Connection db = link.db;
     Dialect dialect = database.dialect(db);
     ReadModel rows =
-        link.model == null ? new ReadModel(db, dialect, task.owner(), tables) : link.model;
+        link.model == null
+            ? new ReadModel(db, dialect, task.owner(), tables, resolvedSql)
+            : link.model;
     link.model = rows;
     rows.setParallel(!turn.isAlone());
     boolean isCommitting = false;
@@ -375,10 +376,10 @@ final class ReadModelWriter implements AutoCloseable {
       if (dialect == Dialect.POSTGRESQL) {
         keepAlive.schedule();
       }
-      if (!turn.isAlone()) {
-        dialect.setLockTimeout(db, PARALLEL_LOCK_TIMEOUT);
-      }
-      Coverage after = apply(rows, batch, next, monitor);
+      var update =
+          new CheckpointUpdate(
+              task, partition.number(), turn.isAlone() ? null : PARALLEL_LOCK_TIMEOUT);
+      Coverage after = apply(rows, update, batch, next, monitor);
       if (step != null) {
         step.run(db);
       }
@@ -417,13 +418,12 @@ final class ReadModelWriter implements AutoCloseable {
     }
   }
 
-  private Coverage apply(ReadModel rows, CheckedBatch batch, long next, CallMonitor monitor)
+  private Coverage apply(
+      ReadModel rows, CheckpointUpdate update, CheckedBatch batch, long next, CallMonitor monitor)
       throws Exception {
-    Connection db = rows.connection();
     Duration lease = task.context().options().lease();
-    database.dialect(db).setIdleTimeout(db, lease);
     Coverage after = coverage.advance(next);
-    moveCheckpoint(rows, coverage, after);
+    update.execute(rows, coverage.position(), after.position(), details(after));
     long endMs = monitor.nowMs() + Math.min(MAX_BATCH_MS, lease.toMillis() / 4);
     int applied = 0;
     for (RecordedEvent event : batch.events()) {
@@ -431,7 +431,7 @@ final class ReadModelWriter implements AutoCloseable {
         RecordedEvent current = batch.current(event);
         if (current == null || (begin(event, monitor) > endMs && applied > 0)) {
           Coverage reached = coverage.advance(event.position());
-          moveCheckpoint(rows, after, reached);
+          update.execute(rows, after.position(), reached.position(), details(reached));
           after = reached;
           break;
         }
@@ -442,7 +442,6 @@ final class ReadModelWriter implements AutoCloseable {
       }
     }
     rows.flush();
-    CheckpointDetails.of(after, history, reading).write(db, task.owner(), partition.number());
     return after;
   }
 
@@ -459,19 +458,8 @@ final class ReadModelWriter implements AutoCloseable {
     }
   }
 
-  private void moveCheckpoint(ReadModel rows, Coverage from, Coverage to) throws SQLException {
-    Ownership owner = task.owner();
-    if (rows.execute(
-            ADVANCE_CHECKPOINT,
-            to.position(),
-            owner.projection(),
-            owner.generation(),
-            partition.number(),
-            owner.epoch(),
-            from.position())
-        == 0) {
-      throw new FencedException(owner);
-    }
+  private CheckpointDetails details(Coverage reached) {
+    return CheckpointDetails.of(reached, history, reading);
   }
 
   /** Passes an event to its handler. An {@code Error} counts as a failure of the event. */

@@ -215,10 +215,10 @@ final class WriteGate {
     }
 
     /** Returns a connection, which the caller must pass to {@link #release}. */
-    Link borrow() throws SQLException {
+    Link borrow(boolean rejectsStandby) throws SQLException {
       Link kept = takeIdle();
       try {
-        Link link = kept == null ? new Link(context.database().open()) : kept;
+        Link link = kept == null ? new Link(context.database().open(rejectsStandby)) : kept;
         borrowed.set(link);
         change(() -> isConnected = true);
         return link;

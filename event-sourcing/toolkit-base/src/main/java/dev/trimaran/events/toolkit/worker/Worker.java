@@ -13,6 +13,7 @@ import dev.trimaran.events.toolkit.worker.core.WorkerEffect;
 import dev.trimaran.events.toolkit.worker.core.WorkerInput;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -48,6 +49,8 @@ public final class Worker {
     }
   }
 
+  private record Waiter(BooleanSupplier condition, Condition signal) {}
+
   private final Adapter adapter;
   private final Settings settings;
   private final WorkerClock clock;
@@ -58,7 +61,7 @@ public final class Worker {
   /** Guards the following fields. */
   private final Lock lock = new ReentrantLock();
 
-  private final Condition changed = lock.newCondition();
+  private final List<Waiter> waiters = new ArrayList<>();
   private final WorkerCore core;
   private final Deque<Job> jobs = new ArrayDeque<>();
   private final Map<Long, TaskJob> tasks = new LinkedHashMap<>();
@@ -153,7 +156,7 @@ public final class Worker {
       }
       // Waking a waiting thread after each call would cost more than the call.
       if (!(input instanceof WorkerInput.Done done && done.result() instanceof Result.Called)) {
-        changed.signalAll();
+        signalWaiters();
       }
     } finally {
       lock.unlock();
@@ -218,7 +221,7 @@ public final class Worker {
         }
         notices.remove();
         deliveredNotices++;
-        changed.signalAll();
+        signalWaiters();
       }
       notifier = null;
     } finally {
@@ -244,14 +247,29 @@ public final class Worker {
   }
 
   private boolean awaitUntil(BooleanSupplier condition, long deadline) throws InterruptedException {
-    while (!condition.getAsBoolean()) {
-      long remaining = deadline - System.nanoTime();
-      if (remaining <= 0) {
-        return false;
+    var waiter = new Waiter(condition, lock.newCondition());
+    waiters.add(waiter);
+    try {
+      while (!condition.getAsBoolean()) {
+        long remaining = deadline - System.nanoTime();
+        if (remaining <= 0) {
+          return false;
+        }
+        var unused = waiter.signal.awaitNanos(Math.min(remaining, MAX_WAIT_NANOS));
       }
-      var unused = changed.awaitNanos(Math.min(remaining, MAX_WAIT_NANOS));
+      return true;
+    } finally {
+      waiters.remove(waiter);
     }
-    return true;
+  }
+
+  /** Testing a condition here costs far less than waking its thread in vain. */
+  private void signalWaiters() {
+    for (Waiter waiter : waiters) {
+      if (waiter.condition.getAsBoolean()) {
+        waiter.signal.signal();
+      }
+    }
   }
 
   private final class TaskJob implements Job {

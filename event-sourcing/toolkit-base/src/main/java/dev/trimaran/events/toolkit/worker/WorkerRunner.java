@@ -85,26 +85,25 @@ public final class WorkerRunner {
     started.shutdown();
   }
 
-  /** Hands the ready jobs to threads. If asked, it returns the last job, which saves a hand-off. */
+  /**
+   * Hands the ready jobs to threads. If asked, it returns the first job, which saves a hand-off.
+   */
   private Worker.@Nullable Job dispatch(boolean keepsOne) {
     ExecutorService started = pool;
+    Worker.Job kept = keepsOne ? worker.take(true) : null;
     Worker.Job job = started == null ? null : worker.take(true);
-    while (started != null && job != null) {
+    for (; started != null && job != null; job = worker.take(true)) {
       Worker.Job first = job;
-      job = worker.take(true);
-      if (job == null && keepsOne) {
-        return first;
-      }
       try {
         started.execute(() -> runAll(first));
       } catch (RejectedExecutionException e) {
         first.run(0); // The worker is closed, so this is a last report or cleanup.
       }
     }
-    if (worker.query(WorkerCore::isClosed)) {
+    if (kept == null && worker.query(WorkerCore::isClosed)) {
       ended.complete(true);
     }
-    return null;
+    return kept;
   }
 
   private void runAll(Worker.Job first) {

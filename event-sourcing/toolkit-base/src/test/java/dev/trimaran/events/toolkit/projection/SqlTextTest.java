@@ -10,6 +10,7 @@ import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.projection.Bank.Opened;
 import java.sql.Connection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -97,7 +98,8 @@ class SqlTextTest {
   @Test
   void sqliteDoesNotSilentlyDropASecondStatement() throws Exception {
     try (Connection db = new JdbcDatabase("jdbc:sqlite::memory:").getConnection()) {
-      var model = new ReadModel(db, Dialect.SQLITE, LiveProjection.NO_OWNER, TABLES);
+      var model =
+          new ReadModel(db, Dialect.SQLITE, LiveProjection.NO_OWNER, TABLES, new HashMap<>());
       assertThatThrownBy(() -> model.update("DELETE FROM {t}; DELETE FROM {t}"))
           .hasMessageContaining("one by one");
       assertThatThrownBy(() -> model.update("DELETE FROM {u}"))

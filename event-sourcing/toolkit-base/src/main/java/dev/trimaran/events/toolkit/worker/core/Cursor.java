@@ -126,6 +126,12 @@ abstract sealed class Cursor permits CallCursor, TransactionCursor {
   /** Reads the next page. At the end of the log, first waits for an event for the given time. */
   final void finishPage(long waitMs) {
     boolean waits = hasPage && next >= end;
+    leavePage(waits);
+    lane.start(waits ? new Task.Await(next, waitMs) : fetch());
+  }
+
+  /** Reports the current page as finished. */
+  final void leavePage(boolean waits) {
     if (hasPage) {
       hasPage = false;
       if ((!isIdle || hasWaited) && !hasAdmitted()) {
@@ -135,7 +141,6 @@ abstract sealed class Cursor permits CallCursor, TransactionCursor {
     }
     items = List.of();
     index = 0;
-    lane.start(waits ? new Task.Await(next, waitMs) : fetch());
   }
 
   /** Only released streams have pending events before the events that the coverage lacks. */

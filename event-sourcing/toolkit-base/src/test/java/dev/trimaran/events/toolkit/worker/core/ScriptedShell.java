@@ -41,6 +41,15 @@ final class ScriptedShell {
   /** Whether the worker follows none of the log's events. */
   boolean ignoresEvents;
 
+  /** Whether a commit waits for {@link #endCommit}. */
+  boolean holdsCommits;
+
+  /** The positions of all reads. A read fails once at each position in {@link #failingReads}. */
+  final List<Long> reads = new ArrayList<>();
+
+  final List<Long> failingReads = new ArrayList<>();
+
+  private final Deque<WorkerEffect.Start> commits = new ArrayDeque<>();
   private final Map<String, Running> running = new LinkedHashMap<>();
   private final List<Long> waits = new ArrayList<>();
   private @Nullable Checkpoint saved;
@@ -127,6 +136,11 @@ final class ScriptedShell {
     return accept(new WorkerInput.Done(call.id(), result));
   }
 
+  ScriptedShell endCommit() {
+    WorkerEffect.Start commit = commits.remove();
+    return accept(new WorkerInput.Done(commit.id(), execute(commit.task())));
+  }
+
   /** Saves and returns a checkpoint. */
   Checkpoint checkpoint() {
     accept(new WorkerInput.Flush());
@@ -142,6 +156,8 @@ final class ScriptedShell {
         }
         if (task instanceof Task.Call call) {
           assertThat(running.put(call.item().key(), new Running(id, call.item()))).isNull();
+        } else if (task instanceof Task.Commit && holdsCommits) {
+          commits.add(new WorkerEffect.Start(id, task));
         } else if (task instanceof Task.Await) {
           waits.add(id);
         } else {
@@ -167,6 +183,10 @@ final class ScriptedShell {
               null,
               requests);
       case Task.Fetch fetch -> {
+        reads.add(fetch.from());
+        if (failingReads.remove(Long.valueOf(fetch.from()))) {
+          yield new Result.Failed(new Exception(), Result.Recovery.REPEAT);
+        }
         int next = (int) Math.min(log.size(), fetch.from() + PAGE);
         yield page(
             ignoresEvents ? List.of() : List.copyOf(log.subList((int) fetch.from(), next)), next);
