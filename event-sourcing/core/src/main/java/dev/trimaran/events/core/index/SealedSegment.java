@@ -73,18 +73,18 @@ public record SealedSegment<X extends Exception>(
     int skip = offset % SegmentWriter.LOCATIONS_PER_BLOCK;
     int count = (int) Math.min(end() - from, SegmentWriter.LOCATIONS_PER_BLOCK - (long) skip);
     count = Math.min(count, max);
-    ByteBuffer block = read(Section.PLACES, offset / SegmentWriter.LOCATIONS_PER_BLOCK);
-    long entry = varint(block);
+    var block = new Varints(read(Section.PLACES, offset / SegmentWriter.LOCATIONS_PER_BLOCK));
+    long entry = block.next();
     // Start one lower, because the loop adds 1 for the first event, whose entry delta is 0.
-    int number = (int) varint(block) - 1;
+    int number = (int) block.next() - 1;
     long[] entries = new long[count];
     int[] numbers = new int[count];
     long[] revisions = new long[count];
     for (int i = 0; i < skip + count; i++) {
-      long entryDelta = varint(block);
+      long entryDelta = block.next();
       entry += entryDelta;
       number = entryDelta == 0 ? number + 1 : 0;
-      long revision = varint(block);
+      long revision = block.next();
       if (i >= skip) {
         entries[i - skip] = entry;
         numbers[i - skip] = number;
@@ -209,12 +209,34 @@ public record SealedSegment<X extends Exception>(
   }
 
   private static long varint(ByteBuffer block) {
-    long result = 0;
-    for (int shift = 0; ; shift += 7) {
-      byte next = block.get();
-      result |= (long) (next & 0x7f) << shift;
-      if (next >= 0) {
+    var cursor = new Varints(block);
+    long value = cursor.next();
+    block.position(cursor.offset);
+    return value;
+  }
+
+  /** Decodes a run of varints. Its offset can stay in a register, unlike a buffer's position. */
+  private static final class Varints {
+    private final ByteBuffer block;
+    private int offset;
+
+    Varints(ByteBuffer block) {
+      this.block = block;
+      this.offset = block.position();
+    }
+
+    long next() {
+      long result = block.get(offset++);
+      if (result >= 0) {
         return result;
+      }
+      result &= 0x7f;
+      for (int shift = 7; ; shift += 7) {
+        byte next = block.get(offset++);
+        result |= (long) (next & 0x7f) << shift;
+        if (next >= 0) {
+          return result;
+        }
       }
     }
   }

@@ -25,6 +25,7 @@ public final class KnownTargets {
   private final Map<Long, RecordedEvent> byPosition = new HashMap<>();
 
   private long heapBytes;
+  private @Nullable RecordedEvent lastVisible;
 
   private KnownTargets() {}
 
@@ -53,6 +54,18 @@ public final class KnownTargets {
   /** Returns the target of a link in the page, or null if {@link LinkTarget#read} must decide. */
   public @Nullable RecordedEvent find(RecordedEvent link, EventReader reader) throws IOException {
     RecordedEvent event = byPosition.get(link.position());
-    return event != null && reader.isVisible(event) ? event : null;
+    if (event == null || !(followsVisible(event) || reader.isVisible(event))) {
+      return null;
+    }
+    lastVisible = event;
+    return event;
+  }
+
+  /** Limits and deletions hide only the beginning of a stream. */
+  private boolean followsVisible(RecordedEvent event) {
+    return lastVisible != null
+        && event.revision() == lastVisible.revision() + 1
+        && event.created() >= lastVisible.created()
+        && event.stream().equals(lastVisible.stream());
   }
 }

@@ -101,6 +101,9 @@ public interface LinkReader {
     /** The event type of links. */
     public static final String TYPE = "$>";
 
+    /** The usual length of the metadata, without the stream name. */
+    private static final int METADATA_CHARS = 64;
+
     /**
      * Returns this link as an event, in the form that KurrentDB would have written. The event's id
      * is derived from the target's id.
@@ -131,7 +134,10 @@ public interface LinkReader {
     /** Returns the metadata that KurrentDB subscribers use to identify a link's origin. */
     private byte[] metadata(boolean category) {
       EventId id = target.event().id();
-      var json = new StringBuilder("{\"$causedBy\":\"").append(new UUID(id.high(), id.low()));
+      var json =
+          new StringBuilder(METADATA_CHARS + target.stream().length())
+              .append("{\"$causedBy\":\"")
+              .append(new UUID(id.high(), id.low()));
       if (category) {
         JsonStringEncoder.getInstance().quoteAsString(target.stream(), json.append("\",\"$o\":\""));
       }
