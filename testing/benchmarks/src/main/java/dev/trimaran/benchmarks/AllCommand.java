@@ -8,6 +8,7 @@ import dev.trimaran.benchmarks.cache.memory.MemoryCommand;
 import dev.trimaran.benchmarks.cache.throughput.ThroughputCommand;
 import dev.trimaran.benchmarks.events.EventOperationsCommand;
 import dev.trimaran.benchmarks.events.EventsCommand;
+import dev.trimaran.benchmarks.events.ToolkitCommand;
 import dev.trimaran.benchmarks.events.WorkersCommand;
 import dev.trimaran.benchmarks.harness.RunOptions;
 import dev.trimaran.benchmarks.harness.Suite;
@@ -54,8 +55,8 @@ import picocli.CommandLine.Spec;
           + " --suites names them, the additional suites run one round, without the earlier release.",
       "These suites run only if --suites names them: commands, kv-operations, event-operations,"
           + " spring, spring-server, idle, first-lock, locks, api-lock (the lock of embedded members,"
-          + " from their start), test-cluster, kv-5 and cache-cluster-5 (five nodes), workers and"
-          + " events-postgres (the toolkit's log in PostgreSQL)."
+          + " from their start), test-cluster, kv-5 and cache-cluster-5 (five nodes), workers,"
+          + " toolkit and events-postgres (the toolkit's log in PostgreSQL)."
     },
     footer = {
       "",
@@ -169,7 +170,8 @@ final class AllCommand implements Callable<Integer> {
               "--against=trimaran-postgres,postgres;--rows=append 1;--writers=1,64;--first=0",
               "--log=50000",
               "--log=5000"),
-          new Preset("workers", WorkersCommand::new, "", "", ""));
+          new Preset("workers", WorkersCommand::new, "", "", ""),
+          new Preset("toolkit", ToolkitCommand::new, "", "", ""));
 
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private final RunOptions options = new RunOptions();

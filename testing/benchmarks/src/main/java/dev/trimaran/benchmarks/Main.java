@@ -4,6 +4,7 @@ import dev.trimaran.benchmarks.cache.cluster.ClusterCommand;
 import dev.trimaran.benchmarks.cache.commands.CommandsCommand;
 import dev.trimaran.benchmarks.events.EventOperationsCommand;
 import dev.trimaran.benchmarks.events.EventsCommand;
+import dev.trimaran.benchmarks.events.ToolkitCommand;
 import dev.trimaran.benchmarks.events.WorkersCommand;
 import dev.trimaran.benchmarks.kv.KvCommand;
 import dev.trimaran.benchmarks.kv.KvOperationsCommand;
@@ -52,6 +53,7 @@ import picocli.CommandLine.Command;
       EventOperationsCommand.class,
       ProjectionsCommand.class,
       WorkersCommand.class,
+      ToolkitCommand.class,
       RaftCommand.class,
       ApiCommand.class
     })

@@ -26,6 +26,7 @@ class ReleasedOptionTest {
         "all --suites=events-postgres",
         "events --against=trimaran-postgres,postgres",
         "events --rivals=trimaran-postgres",
+        "toolkit",
         "workers"
       })
   void loadsTheToolkitFromTheLibrariesOfTheEarlierRelease(String command) throws IOException {

@@ -71,6 +71,10 @@ final class PostgresServers {
     }
   }
 
+  ServerGroup group() {
+    return group;
+  }
+
   private String data(int server) {
     return group.directory().resolve("data" + server).toString();
   }

@@ -8,6 +8,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 /**
@@ -51,6 +52,9 @@ public interface Toolkit {
   /** Returns whether the release has the setting. Without it, a worker makes one call at a time. */
   boolean hasConcurrency();
 
+  /** Returns an application on the open log, with its read models in the pool's database. */
+  Bank bank(DataSource pool);
+
   void close();
 
   /** Loads the toolkit from a class path. Its class loader stays open until the process exits. */
@@ -65,7 +69,8 @@ public interface Toolkit {
           @Override
           protected Class<?> findClass(String name) throws ClassNotFoundException {
             boolean isShared =
-                name.equals(Toolkit.class.getName()) || name.equals(Client.class.getName());
+                Stream.of(Toolkit.class, Client.class, Bank.class)
+                    .anyMatch(type -> type.getName().equals(name));
             return isShared ? Class.forName(name) : super.findClass(name);
           }
         };

@@ -124,6 +124,11 @@ public final class ToolkitCalls implements Toolkit {
   }
 
   @Override
+  public Bank bank(DataSource pool) {
+    return new ToolkitBank(log(), pool);
+  }
+
+  @Override
   public void close() {
     log().close();
   }

@@ -70,7 +70,7 @@ record WorkerLoad(Kind kind, int concurrency, Duration call) {
         double calls = (double) (completed.sum() - before);
         double seconds = (System.nanoTime() - from) / 1e9;
         probe.closed();
-        return new Reading(calls / seconds, Double.NaN, Double.NaN, 0, "", calls);
+        return new Reading(calls / seconds, Double.NaN, Double.NaN, 0, "").withRequests(calls);
       } finally {
         stop.run();
         toolkit.close();

@@ -257,6 +257,7 @@ public final class Turn implements AutoCloseable {
     values.put(Metric.CLIENT_CPU, cpu.client() / millions);
     values.put(Metric.FOREIGN, cpu.foreignPercent());
     values.put(Metric.REQUESTS, reading.requests());
+    values.put(Metric.ROUND_TRIPS, reading.roundTrips());
     values.put(Metric.ERRORS, (double) reading.errors());
     values.put(Metric.RESIDENT, (double) resident);
     if (hasJit()) {

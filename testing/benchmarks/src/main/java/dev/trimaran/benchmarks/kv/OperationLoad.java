@@ -262,7 +262,7 @@ final class OperationLoad implements Turn.Load<Operation>, AutoCloseable {
     double units = (double) unitsPerStep * repeatFor(run.window(), step);
     double seconds = (System.nanoTime() - from) / 1e9;
     run.probe().closed();
-    return new Reading(units / seconds, Double.NaN, Double.NaN, 0, "", units);
+    return new Reading(units / seconds, Double.NaN, Double.NaN, 0, "").withRequests(units);
   }
 
   private static int repeatFor(Duration duration, Step step)

@@ -20,6 +20,7 @@ public enum Metric {
   /** The time of the fsyncs and round trips that a request cannot avoid. */
   FLOOR("floorMs", "floor", "ms"),
   REQUESTS("requests", "requests", ""),
+  ROUND_TRIPS("roundTrips", "round trips", ""),
   ERRORS("errors", "errors", ""),
   ARRIVED("arrived", "notifications", ""),
   LOAD_PER_SECOND("loadPerSecond", "loading", "/s"),

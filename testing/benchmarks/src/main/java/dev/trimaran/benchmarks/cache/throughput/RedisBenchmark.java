@@ -88,8 +88,8 @@ final class RedisBenchmark {
       longest = Math.max(longest, requests);
     }
     probe.closed();
-    return new Reading(
-        total / seconds, latencies.p50Ms(), latencies.p99Ms(), 0, "", (double) total);
+    return new Reading(total / seconds, latencies.p50Ms(), latencies.p99Ms(), 0, "")
+        .withRequests((double) total);
   }
 
   /**
