@@ -60,7 +60,8 @@ public interface Toolkit {
   /** Loads the toolkit from a class path. Its class loader stays open until the process exits. */
   static Toolkit load(String classPath) throws IOException {
     List<URL> urls = new ArrayList<>();
-    String all = classPath + File.pathSeparator + Executables.location(Toolkit.class);
+    // The release has benchmarks of its own, which must not replace these.
+    String all = Executables.location(Toolkit.class) + File.pathSeparator + classPath;
     for (String entry : all.split(File.pathSeparator, -1)) {
       urls.add(Path.of(entry).toUri().toURL());
     }
