@@ -9,7 +9,8 @@
  * </pre>
  *
  * <p>{@code EventOperationsCommand} starts the same servers, and runs each {@code Operation}
- * through an {@code OperationClient}.
+ * through an {@code OperationClient}. {@code ToolkitCommand} runs each {@code BankLoad} on a {@code
+ * Bank}.
  */
 @NullMarked
 package dev.trimaran.benchmarks.events;
