@@ -170,6 +170,7 @@ final class ImportArrows {
                   "events.core",
                   "events.node",
                   "events.toolkit",
+                  "events.toolkit.remote",
                   "client",
                   "embedded",
                   "chaos")));

@@ -363,11 +363,7 @@ final class ReadModelWriter implements AutoCloseable {
     }
     Connection db = link.db;
     Dialect dialect = database.dialect(db);
-    ReadModel rows =
-        link.model == null
-            ? new ReadModel(db, dialect, task.owner(), tables, resolvedSql)
-            : link.model;
-    link.model = rows;
+    ReadModel rows = modelOf(link, dialect);
     rows.setParallel(!turn.isAlone());
     boolean isCommitting = false;
     boolean isReusable = false;
@@ -416,6 +412,15 @@ final class ReadModelWriter implements AutoCloseable {
       monitor.onAbandon(() -> {});
       turn.release(link, isReusable);
     }
+  }
+
+  private ReadModel modelOf(WriteGate.Link link, Dialect dialect) {
+    ReadModel rows = link.model;
+    if (rows == null) {
+      rows = new ReadModel(link.db, dialect, task.owner(), tables, resolvedSql);
+      link.model = rows;
+    }
+    return rows;
   }
 
   private Coverage apply(
