@@ -120,8 +120,8 @@ public final class Budget {
   }
 
   /**
-   * A small claim may exceed the limit. A small page does so only while as much is still free,
-   * because a read can wait, and an append that has been parsed cannot.
+   * A small claim may exceed the limit. A small page may not if the pool's free memory is below the
+   * limit, because a read can wait, and an append that has been parsed cannot.
    */
   boolean isFullFor(long claimBytes, long heldBytes) {
     boolean isSmall = claimBytes <= MemoryPool.SMALL_BYTES;

@@ -122,6 +122,7 @@ class PostgresFailoverIT {
               project,
               () -> log.read(EVERYTHING).last() == position,
               () -> log.read(Read.stream("stock")).last() == 1,
+              () -> log.awaitBeyond(position - 1, Duration.ZERO),
               () -> !log.awaitBeyond(position, Duration.ZERO),
               () -> log.append(one(ExpectedRevision.exactly(1))) instanceof AppendResult.Written)) {
         route.setUrl(standby.url());

@@ -37,8 +37,9 @@ record CheckpointUpdate(ProjectionTask task, int part, @Nullable Duration lockTi
     Ownership owner = task.owner();
     Object[] values = {to, owner.projection(), owner.generation(), part, owner.epoch(), from};
     boolean isPostgres = task.context().database().dialect(db) == Dialect.POSTGRESQL;
-    if ((isPostgres ? advanceWithDetails(db, values, details) : rows.execute(ADVANCE, values))
-        == 0) {
+    int updated =
+        isPostgres ? advanceWithDetails(db, values, details) : rows.execute(ADVANCE, values);
+    if (updated == 0) {
       throw new FencedException(owner);
     }
     if (!isPostgres) {
