@@ -98,5 +98,13 @@ class CacheClusterIT {
     assertThat(cluster.run("ring show"))
         .contains("33 %", "0 unavailable, 0 under-replicated, 0 moving");
     assertServesAllKeys(1);
+
+    assertThat(cluster.attempt("ring replication-factor 4").err()).contains("needs 4 nodes");
+    assertThat(cluster.run("ring plan --replication-factor 3")).contains("256 of 768 replicas");
+    assertThat(cluster.run("ring replication-factor 3")).contains("from 2 to 3");
+    assertThat(cluster.run("ring show"))
+        .contains("0 under-replicated, 0 moving; replication factor 3");
+    assertThat(cluster.run("status")).contains("replication factor 3").containsPattern("256 +n2\n");
+    assertServesAllKeys(2);
   }
 }

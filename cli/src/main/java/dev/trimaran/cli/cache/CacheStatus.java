@@ -96,6 +96,7 @@ public record CacheStatus(
             number(info, "ring_nodes"),
             number(info, "ring_nodes_alive"),
             number(info, "ring_vnodes"),
+            number(info, "ring_copies"),
             number(info, "ring_vnodes_unavailable"),
             number(info, "ring_vnodes_degraded"),
             number(info, "ring_vnodes_moving"),

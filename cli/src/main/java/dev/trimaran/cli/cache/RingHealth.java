@@ -9,6 +9,7 @@ import java.util.Map;
  * The health of a cache cluster, as seen by one of its nodes. The keys are divided into shards,
  * which are called virtual nodes.
  *
+ * @param replicationFactor the number of nodes that should store each key
  * @param unavailable the number of virtual nodes without a primary
  * @param degraded the number of virtual nodes with fewer replicas than configured
  * @param moving the number of virtual nodes whose data has not yet moved to the nodes that should
@@ -19,6 +20,7 @@ public record RingHealth(
     long nodes,
     long alive,
     long vnodes,
+    long replicationFactor,
     long unavailable,
     long degraded,
     long moving,
@@ -26,14 +28,16 @@ public record RingHealth(
 
   /** Returns a one-line summary for text output. */
   public String line() {
-    return "ring: %s of %s nodes alive; %s: %s unavailable, %s under-replicated, %s moving"
+    return ("ring: %s of %s nodes alive; %s: %s unavailable, %s under-replicated, %s moving;"
+            + " replication factor %s")
         .formatted(
             alive,
             nodes,
             vnodes == 1 ? "1 shard" : vnodes + " shards",
             unavailable,
             degraded,
-            moving);
+            moving,
+            replicationFactor);
   }
 
   /** Prints the summary, followed by what failovers are waiting for. */
@@ -48,6 +52,7 @@ public record RingHealth(
     data.put("nodes", nodes);
     data.put("nodes_alive", alive);
     data.put("vnodes", vnodes);
+    data.put("replication_factor", replicationFactor);
     data.put("unavailable", unavailable);
     data.put("degraded", degraded);
     data.put("moving", moving);

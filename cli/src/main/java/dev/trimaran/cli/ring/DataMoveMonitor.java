@@ -11,9 +11,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
- * Waits while the cache cluster (the ring) moves data to or from a node. This class polls the
+ * Waits while the cache cluster (the ring) moves data between its nodes. This class polls the
  * cluster and times out only if the move stops making progress.
  *
  * <p>Data moves in units of virtual nodes (shards). The cluster maintains a plan that specifies
@@ -65,6 +66,49 @@ final class DataMoveMonitor {
         ring ->
             ring.node(name).filter(DataMoveMonitor::hasItsShare).isPresent() && isSettled(ring));
     return last;
+  }
+
+  /** Waits until every shard has as many in-sync replicas as the replication factor requires. */
+  void awaitFactor(int factor) throws InterruptedException {
+    await(
+        () -> {},
+        ring ->
+            ring.health().replicationFactor() == factor
+                && ring.health().degraded() == 0
+                && isSettled(ring));
+  }
+
+  /**
+   * Waits until every node has reported the settings that limit the replication factor. Releases
+   * before 0.7.0 never do.
+   */
+  void awaitReports() throws InterruptedException {
+    Retry.Attempts attempts =
+        Retry.every(Duration.ofMillis(POLL_MILLIS)).within(STALL_TIMEOUT).start();
+    try (var line = new ProgressLine(printer)) {
+      for (String silent = unreported(); !silent.isEmpty(); silent = unreported()) {
+        line.status("waiting for " + silent + " to report release 0.7.0 or later ...");
+        if (!attempts.pause()) {
+          throw TrimaranException.wrongState(
+              "OLD_RELEASE",
+              "the replication factor is unchanged, because these nodes have not reported release"
+                  + " 0.7.0 or later: "
+                  + silent,
+              "upgrade and start them, or remove them with trimaran ring remove --lost");
+        }
+        last = RingState.fetch(connection);
+      }
+    }
+  }
+
+  private String unreported() {
+    return last.nodes().stream()
+        .filter(node -> !node.text("state").equals("lost"))
+        .filter(node ->
+            node.number("min_copies") == 0
+                || (RingState.isAlive(node) && node.number("max_bytes") == 0))
+        .map(node -> node.text("name"))
+        .collect(Collectors.joining(", "));
   }
 
   private static boolean hasItsShare(RingReply node) {

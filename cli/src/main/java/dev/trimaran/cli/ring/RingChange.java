@@ -1,11 +1,15 @@
 package dev.trimaran.cli.ring;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.trimaran.admin.local.LocalRing;
 import dev.trimaran.cli.cache.CacheOptions;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.cache.RingReply;
 import dev.trimaran.client.failure.TrimaranException;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +20,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The subcommands that add a node to the cache cluster (the ring) or remove a node from it. */
+/** The subcommands that change the cache cluster (the ring), which moves data. */
 abstract sealed class RingChange extends ConsoleCommand {
 
   @Mixin final CacheOptions connection = new CacheOptions();
@@ -203,6 +207,53 @@ abstract sealed class RingChange extends ConsoleCommand {
                       + " is a voter in the Raft group of the ownership table: "
                       + advice
                   : done);
+    }
+  }
+
+  /** {@code trimaran ring replication-factor}. */
+  @Command(
+      name = "replication-factor",
+      description = {
+        "Changes the number of nodes that store each key.",
+        "The cluster keeps serving. Waits until every node runs release 0.7.0 or later, prints the"
+            + " plan, and waits until the replicas have been added or dropped. The factor must"
+            + " not exceed the number of nodes or be below any node's --cache-min-copies, and"
+            + " the new replicas must fit into memory."
+      },
+      footer = {"", "Example:", "  trimaran ring replication-factor 3"})
+  static final class ReplicationFactor extends RingChange {
+
+    @Parameters(
+        paramLabel = "N",
+        description = "Replication factor, including the primary: 1 to 7.")
+    int factor;
+
+    @Override
+    public void run() throws InterruptedException {
+      RingState before = RingState.fetch(connection);
+      long previous = before.health().replicationFactor();
+      var move = new DataMoveMonitor(connection, output(), before, "replication factor " + factor);
+      if (previous != factor) {
+        move.awaitReports();
+        String text = Integer.toString(factor);
+        RingReply plan = connection.connect().ring(List.of("PLAN", "REPLICATION-FACTOR", text));
+        var table = new ByteArrayOutputStream();
+        RingQuery.Plan.print(new PrintStream(table, true, UTF_8), plan);
+        table.toString(UTF_8).lines().forEach(output()::progress);
+        connection.connect().ring(List.of("REPLICATION-FACTOR", text));
+      }
+      if (!noWait) {
+        move.awaitFactor(factor);
+      }
+      Map<String, Object> data = new LinkedHashMap<>();
+      data.put("replication_factor", factor);
+      data.put("previous", previous);
+      data.put("waited", !noWait);
+      String done =
+          previous == factor
+              ? "the replication factor is already " + factor
+              : "changed the replication factor from " + previous + " to " + factor;
+      output().result(data, noWait ? done + "; follow the progress with trimaran ring show" : done);
     }
   }
 }

@@ -9,6 +9,7 @@ import dev.trimaran.client.cache.RingReply;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -73,7 +74,7 @@ abstract sealed class RingQuery extends ConsoleCommand {
   @Command(
       name = "plan",
       description = {
-        "Previews how data would move if nodes were added or removed.",
+        "Previews how data would move after a change of the nodes or the replication factor.",
         "The cluster is not changed."
       },
       footer = {"", "Example:", "  trimaran ring plan --add n4 --add n5"})
@@ -91,16 +92,25 @@ abstract sealed class RingQuery extends ConsoleCommand {
         description = "Name of a node to remove in the preview. This option can be repeated.")
     List<String> removed = List.of();
 
+    @Option(
+        names = "--replication-factor",
+        paramLabel = "N",
+        description = "Replication factor in the preview (default: the current factor).")
+    @Nullable Integer factor;
+
     @Override
     public void run() {
       List<String> words = new ArrayList<>(List.of("PLAN"));
       removed.forEach(name -> words.addAll(List.of("REMOVE", name)));
       added.forEach(name -> words.addAll(List.of("ADD", name)));
+      if (factor != null) {
+        words.addAll(List.of("REPLICATION-FACTOR", factor.toString()));
+      }
       RingReply plan = connection.connect().ring(words);
       output().result(plan.data(), out -> print(out, plan));
     }
 
-    private static void print(PrintStream out, RingReply plan) {
+    static void print(PrintStream out, RingReply plan) {
       Table table = new Table("NODE", "HOLDS", "WOULD HOLD", "WOULD BE PRIMARY OF");
       for (RingReply node : plan.parts("nodes")) {
         table.row(

@@ -53,6 +53,7 @@ record RingState(RingReply reply) {
         nodes().size(),
         nodes().stream().filter(RingState::isAlive).count(),
         reply.list("vnodes").size(),
+        reply.number("copies"),
         reply.list("unavailable").size(),
         reply.list("degraded").size(),
         reply.list("moving").size(),

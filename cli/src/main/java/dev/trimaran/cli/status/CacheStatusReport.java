@@ -118,7 +118,7 @@ record CacheStatusReport(List<Outcome> outcomes) {
                 "EXPIRY LAG",
                 "LOGGED"));
     if (ring().isPresent()) {
-      titles.addAll(List.of("PRIMARY OF", "HOLDS"));
+      titles.addAll(List.of("PRIMARY OF", "HOLDS", "NODE"));
     }
     Table table = new Table(titles.toArray(String[]::new));
     for (Outcome outcome : outcomes) {
@@ -148,7 +148,8 @@ record CacheStatusReport(List<Outcome> outcomes) {
             cache.isAppendOnly() ? "yes" : "no");
         cache
             .inRing()
-            .ifPresent(node -> Collections.addAll(cells, node.primaryOf(), node.storedVnodes()));
+            .ifPresent(node ->
+                Collections.addAll(cells, node.primaryOf(), node.storedVnodes(), node.name()));
       }
       case NoAnswer failure ->
           Collections.addAll(

@@ -67,11 +67,9 @@ record SharedSetting(Setting setting, Rule rule, String value) {
       var node = config.cache().ring().get().node();
       all.add(equal(Setting.CACHE_VNODES, node.shape().vnodes()));
       all.add(equal(Setting.CACHE_DATABASES, config.cache().config().memory().databases()));
-      int copies = node.shape().copies(); // Once the table exists, it has the replication factor.
-      all.add(
-          foundsCache
-              ? equal(Setting.CACHE_COPIES, copies)
-              : advisory(Setting.CACHE_COPIES, copies));
+      if (foundsCache) { // Later, each node compares its setting with the stored factor.
+        all.add(equal(Setting.CACHE_COPIES, node.shape().copies()));
+      }
       all.add(advisory(Setting.CACHE_MIN_COPIES, node.rules().minCopies()));
       all.add(advisory(Setting.CACHE_FAILURE_TIMEOUT, node.rules().timeoutMs() + "ms"));
       all.add(advisory(Setting.CACHE_WRITE_CONSISTENCY, node.defaultConsistency().write()));
@@ -131,9 +129,18 @@ record SharedSetting(Setting setting, Rule rule, String value) {
   }
 
   String remedy() {
-    return "Start this node with the --%s of the other members. ".formatted(setting.flag())
-        + (rule == Rule.KEYS
-            ? "To rotate the key, first add the new key as the second line on every member"
-            : "To change the setting for the whole cluster, see docs/operations/members.md");
+    String change =
+        switch (setting) {
+          case EVENTS_MASTER_KEY_FILE ->
+              "To rotate the key, first add the new key as the second line on every member";
+          case CACHE_VNODES ->
+              "To change the number, restore a backup into a new cluster; see"
+                  + " docs/operations/backup.md";
+          case CACHE_COPIES ->
+              "Once the cluster runs, 'trimaran ring replication-factor' changes it";
+          default -> "To change the setting for the whole cluster, see docs/operations/members.md";
+        };
+    return "Start this node with the --%s of the other members. %s"
+        .formatted(setting.flag(), change);
   }
 }

@@ -83,12 +83,13 @@ final class RingConfigReader {
                     NodeFacts.RELEASE),
                 new RingShape(new Slots(vnodes), copies, Math.max(1, voters.size())),
                 addresses.seeds().stream().map(HostPort::toString).toList(),
-                rules(copies),
+                rules(),
                 new Consistency(
                     level(Setting.CACHE_WRITE_CONSISTENCY, Set.of("one", "quorum", "all")),
                     level(Setting.CACHE_READ_CONSISTENCY, Set.of("one", "quorum"))),
                 parser.isTrue(Setting.CACHE_DISCARD_DATA))
-            .withPartialRestore(parser.isTrue(Setting.CACHE_RESTORE_PARTIAL));
+            .withPartialRestore(parser.isTrue(Setting.CACHE_RESTORE_PARTIAL))
+            .withFactorGiven(settings.isGiven(Setting.CACHE_COPIES));
     return Optional.of(
         new ServerConfig.Ring(
             node, addresses.clusterListen(), addresses.busListen(), secret(addresses.busListen())));
@@ -113,14 +114,8 @@ final class RingConfigReader {
     return Consistency.Level.valueOf(parser.oneOf(setting, allowed).toUpperCase(Locale.ROOT));
   }
 
-  private RingRules rules(int copies) {
+  private RingRules rules() {
     int min = (int) parser.number(Setting.CACHE_MIN_COPIES, 1, RingShape.MAX_COPIES);
-    if (min > copies) {
-      throw settings.error(
-          "%s is %s, more than the %s replicas set by %s, so every write would be rejected;"
-              + " lower it, or raise the replication factor",
-          Setting.CACHE_MIN_COPIES, min, copies, Setting.CACHE_COPIES);
-    }
     Duration timeout = parser.duration(Setting.CACHE_FAILURE_TIMEOUT);
     if (timeout.compareTo(MIN_TIMEOUT) < 0 || timeout.compareTo(MAX_TIMEOUT) > 0) {
       throw settings.invalid(Setting.CACHE_FAILURE_TIMEOUT, "it must be between 200ms and 1m");

@@ -133,8 +133,20 @@ public record ServerConfig(
    * @param busListen the address of the bus, which carries the traffic between nodes
    * @param secret the secret that all nodes share; it may be empty if the bus listens on loopback
    */
-  public record Ring(
-      NodeSettings node, HostPort clusterListen, HostPort busListen, Secret secret) {}
+  public record Ring(NodeSettings node, HostPort clusterListen, HostPort busListen, Secret secret) {
+
+    /**
+     * Rejects settings that are valid only if the cluster has stored another replication factor.
+     */
+    public void requireValidForNewCluster() {
+      if (node.rules().minCopies() > node.shape().copies()) {
+        throw new ConfigException(
+            ("--cache-min-copies is %s, more than the %s replicas set by --cache-copies, so every"
+                    + " write would be rejected; lower it, or raise the replication factor")
+                .formatted(node.rules().minCopies(), node.shape().copies()));
+      }
+    }
+  }
 
   /**
    * The settings that identify this node.

@@ -64,6 +64,13 @@ final class AdminPassword {
     }
     try {
       access.replaceDefaultPasswords();
+      for (String login : access.usersWithOtherPassword()) {
+        LOG.warn(
+            "events.{}-password has no effect, because the event store has stored another password"
+                + " for that user. Remove the setting, or reset the stored password; see"
+                + " docs/events/administration.md",
+            login);
+      }
       if (config.requiresPasswordChange() && access.hasDefaultPassword()) {
         LOG.warn(
             "the event store listens on {} but accepts only local clients, because the admin user"

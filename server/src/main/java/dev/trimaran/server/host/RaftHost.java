@@ -124,6 +124,9 @@ public final class RaftHost implements AutoCloseable {
     this.topology = new Topology(keeper::identity, config);
     World real = world.world();
     this.hosted = new HostedGroups(config, identity, real.disk());
+    if (hosted.foundsCache()) {
+      config.cache().ring().ifPresent(ServerConfig.Ring::requireValidForNewCluster);
+    }
     ServerConfig.Consensus consensusConfig = raft.consensus().orElse(null);
     ConsensusFactory custom =
         consensusConfig == null ? null : CustomConsensus.load(consensusConfig);

@@ -120,6 +120,11 @@ record FlagCheck(ServerConfig config, NodeIdentity stored) {
                   self.label(),
                   own.getFirst()));
     }
+    if (config.cluster().isTokenGiven() && !stored.token().equals(config.cluster().token())) {
+      warnings.add(
+          "--initial-cluster-token differs from the token with which the cluster was founded, and"
+              + " has no effect. Remove it; only a new cluster can have another token");
+    }
     for (MemberSpec spec : config.cluster().members()) {
       boolean isListed =
           stored.list().members().stream()

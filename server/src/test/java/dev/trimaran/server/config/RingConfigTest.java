@@ -148,6 +148,14 @@ class RingConfigTest {
         .hasMessageContaining("contains no secret");
   }
 
+  @Test
+  void onlyANewClusterRejectsAMinimumAboveTheConfiguredFactor() {
+    ServerConfig.Ring ring = read(NODE + "--cache-min-copies 3").cache().ring().orElseThrow();
+    assertThatThrownBy(ring::requireValidForNewCluster)
+        .isInstanceOf(ConfigException.class)
+        .hasMessageContaining("every write would be rejected");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -160,7 +168,6 @@ class RingConfigTest {
           --roles kv,cache --cache-seeds [::1]:1  | can run only the cache
           --initial-cluster n2=127.0.0.1:2        | does not list this node
           --cache-copies 8                        | a number from 1 to 7
-          --cache-min-copies 3                    | every write would be rejected
           --cache-weight 0                        | a number from 1 to 100
           --cache-failure-timeout 10ms            | between 200ms and 1m
           --cache-failure-timeout 5               | expected a duration

@@ -50,8 +50,8 @@ public record RingRequest(@Nullable Integer vnodes, @Nullable Integer clusterPor
           "this cluster was created with --cache-shards "
               + ring.vnodes()
               + ", which cannot be changed",
-          "omit the flag to start this cluster, or create another cluster with --dir and"
-              + " --port-base");
+          "omit the flag to start this cluster, or restore a backup into a new cluster: trimaran"
+              + " backup --cache, and then trimaran restore --dir");
     }
     boolean isRequested = vnodes != null || clusterPort != null;
     if (layout.cachePort() == 0 || (!layout.hasRing() && size == 1 && vnodes == null)) {

@@ -138,7 +138,8 @@ final class DataSafeguard {
 
   /** Proposes the updates that the table still lacks. Called periodically. */
   void updateTable() {
-    TableCommand update = FailoverRecords.setMarks(peers.table(), peers.self(), marks());
+    TableCommand update =
+        FailoverRecords.report(peers.table(), peers.self(), marks(), peers.rules().minCopies());
     if (update == null && !processed.isEmpty()) {
       update = FailoverRecords.removeAbandoned(peers.table(), peers.self().node(), processed);
     }

@@ -63,6 +63,9 @@ final class NodeLifecycle {
   private long actedMs = Long.MIN_VALUE / 2;
   private int nextVoter;
 
+  /** The stored replication factor with which the settings were last compared. */
+  private int comparedFactor;
+
   NodeLifecycle(ClusterNode node, Effects effects, Peers peers, ClusterHost host, long nonce) {
     settings = node.settings();
     this.effects = effects;
@@ -195,11 +198,29 @@ final class NodeLifecycle {
       }
       case ENDED -> {}
     }
+    if (state == State.ADMITTED && comparedFactor != peers.table().shape().copies()) {
+      compareFactor();
+    }
     RingNode self = peers.table().running(peers.self());
     if (stoppingSinceMs.isPresent() && self != null && self.state() == RingNode.State.ACTIVE) {
       propose(new TableCommand.SetState(peers.self(), RingNode.State.STOPPING));
     }
     check();
+  }
+
+  private void compareFactor() {
+    comparedFactor = peers.table().shape().copies();
+    int configured = settings.shape().copies();
+    if (settings.isFactorGiven() && configured != comparedFactor) {
+      effects.warn(
+          ("--cache-copies is %s, but the cluster's replication factor is %s. The setting applies"
+                  + " only to a new cluster; remove it, or run: trimaran ring replication-factor %s")
+              .formatted(configured, comparedFactor, configured));
+    }
+    String conflict = settings.minimumConflict(comparedFactor);
+    if (!conflict.isEmpty()) {
+      effects.warn(conflict);
+    }
   }
 
   private void rejectIfIncompatible() {
@@ -212,7 +233,9 @@ final class NodeLifecycle {
           "the cluster has "
               + table.shape().vnodes()
               + " shards; start this node with --cache-shards "
-              + table.shape().vnodes());
+              + table.shape().vnodes()
+              + ". To change the number, restore a backup into a new cluster; see"
+              + " docs/operations/backup.md");
     } else {
       String conflict = data.conflict(loaded);
       if (conflict != null) {

@@ -4,10 +4,12 @@ import static java.util.Objects.requireNonNull;
 
 import dev.trimaran.cache.cluster.gossip.Gossip;
 import dev.trimaran.cache.cluster.table.Allocator;
+import dev.trimaran.cache.cluster.table.FailoverRecords;
 import dev.trimaran.cache.cluster.table.Member;
 import dev.trimaran.cache.cluster.table.NodeFacts;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
 import dev.trimaran.cache.cluster.table.RingNode;
+import dev.trimaran.cache.cluster.table.RingShape;
 import dev.trimaran.cache.cluster.table.Row;
 import dev.trimaran.cache.cluster.table.TableCommand;
 import dev.trimaran.cache.core.commands.spec.Call;
@@ -29,7 +31,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Implements the {@code RING} command, which shows the cluster and adds or removes nodes. */
+/** Implements the {@code RING} command, which shows and changes the cluster. */
 final class RingCommands {
 
   private static final Word LOST = Word.of("LOST");
@@ -61,8 +63,9 @@ final class RingCommands {
         .with(
             spec("plan", -2)
                 .docs(
-                    "Shows the data that would move if nodes were added or removed.",
-                    "[ADD node [ZONE zone] [WEIGHT weight]] [REMOVE node]")
+                    "Shows the data that would move after a change of the ring.",
+                    "[ADD node [ZONE zone] [WEIGHT weight]] [REMOVE node]"
+                        + " [REPLICATION-FACTOR factor]")
                 .build(call -> plan(call, view())))
         .with(
             spec("add", 3)
@@ -76,6 +79,11 @@ final class RingCommands {
                     "Moves all data off a node. LOST abandons data that only that node has.",
                     "node [LOST]")
                 .build(call -> remove(call, view())))
+        .with(
+            spec("replication-factor", 3)
+                .flags(Flag.ADMIN)
+                .docs("Changes the number of nodes that store each key.", "factor")
+                .build(call -> setFactor(call, view())))
         .container();
   }
 
@@ -176,7 +184,7 @@ final class RingCommands {
         "primary-of",
         rows.stream().filter(row -> row.primary().equals(node.member())).count(),
         "in-sets-of",
-        rows.stream().filter(row -> row.inSync().contains(node.member())).count(),
+        view.inSyncShards(node),
         "planned",
         plannedReplicas(view.table().plan().value(), facts.name()),
         "keys",
@@ -185,11 +193,15 @@ final class RingCommands {
         metrics.heldKeys(),
         "bytes",
         metrics.bytes(),
+        "max-bytes",
+        metrics.maxBytes(),
+        "min-copies",
+        FailoverRecords.minCopies(view.table(), node.member()),
         "disk",
         view.disk(node).name().toLowerCase(Locale.ROOT).replace('_', '-'));
   }
 
-  private static long plannedReplicas(List<List<String>> plan, String node) {
+  static long plannedReplicas(List<List<String>> plan, String node) {
     return plan.stream().filter(nodeNames -> nodeNames.contains(node)).count();
   }
 
@@ -218,8 +230,8 @@ final class RingCommands {
   private static void plan(Call call, RingView view) {
     OwnershipTable table = view.table();
     List<List<String>> before = table.plan().value();
-    List<List<String>> after =
-        Allocator.plan(before, proposedNodes(call, view), table.shape().copies());
+    Proposal proposal = proposal(call, view);
+    List<List<String>> after = Allocator.plan(before, proposal.nodes(), proposal.factor());
     long moved = 0;
     for (int vnode = 0; vnode < after.size(); vnode++) {
       List<String> nodeNames = names(table.row(vnode));
@@ -246,8 +258,11 @@ final class RingCommands {
         map("copies", after.stream().mapToLong(List::size).sum(), "moved", moved, "nodes", nodes));
   }
 
-  /** Returns the nodes that would store data after the changes that the request describes. */
-  private static List<NodeFacts> proposedNodes(Call call, RingView view) {
+  /** The nodes that would store data after a change, and the replication factor. */
+  private record Proposal(List<NodeFacts> nodes, int factor) {}
+
+  private static Proposal proposal(Call call, RingView view) {
+    int factor = view.table().shape().copies();
     List<NodeFacts> nodes = new ArrayList<>(view.sharing());
     boolean hasAdded = false;
     for (int i = 2; i < call.count(); i += 2) {
@@ -265,12 +280,31 @@ final class RingCommands {
       } else if (option.equals("weight") && hasAdded) {
         NodeFacts last = nodes.removeLast();
         nodes.add(proposedNode(last.name(), last.zone(), call.integer(i + 1)));
+      } else if (option.equals("replication-factor")) {
+        factor = factor(call.integer(i + 1));
       } else {
         throw CommandErrors.SYNTAX;
       }
-      hasAdded = !option.equals("remove");
+      hasAdded = Set.of("add", "zone", "weight").contains(option);
     }
-    return nodes;
+    return new Proposal(nodes, factor);
+  }
+
+  private static int factor(long value) {
+    if (value < 1 || value > RingShape.MAX_COPIES) {
+      throw new CommandException(
+          "ERR the replication factor must be between 1 and " + RingShape.MAX_COPIES);
+    }
+    return (int) value;
+  }
+
+  private static void setFactor(Call call, RingView view) {
+    int factor = factor(call.integer(2));
+    if (factor != view.table().shape().copies()) {
+      TableCommand command = new ReplicationFactor(view, factor).command();
+      view.edits().await(command, table -> table.shape().copies() == factor);
+    }
+    call.reply().ok();
   }
 
   private static NodeFacts proposedNode(String name, String zone, long weight) {

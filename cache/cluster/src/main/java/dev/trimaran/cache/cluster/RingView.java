@@ -37,8 +37,9 @@ public final class RingView {
    *
    * @param keys the number of keys for which the node is the primary
    * @param heldKeys the number of keys that it stores as primary or replica
+   * @param maxBytes the usage at which it starts to evict keys, or 0 if it has not reported that
    */
-  record NodeMetrics(long keys, long heldKeys, long bytes) {}
+  record NodeMetrics(long keys, long heldKeys, long bytes, long maxBytes) {}
 
   /** How a table differs from its plan. The metrics need this at every heartbeat. */
   private record Deviations(long tableVersion, List<Integer> degraded, List<Integer> moving) {}
@@ -87,6 +88,7 @@ public final class RingView {
         .number(store.vnodes().ownedCount())
         .number(store.vnodes().count())
         .number(store.usedBytes())
+        .number(store.vnodes().evictionThreshold())
         .copy();
   }
 
@@ -97,8 +99,13 @@ public final class RingView {
         new WireReader(
             of.run() == self().run() || gossip == null ? encodedMetrics() : gossip.facts(of.run()));
     return in.hasMore()
-        ? new NodeMetrics(in.number(), in.number(), in.number())
-        : new NodeMetrics(0, 0, 0);
+        ? new NodeMetrics(in.number(), in.number(), in.number(), in.hasMore() ? in.number() : 0)
+        : new NodeMetrics(0, 0, 0, 0);
+  }
+
+  /** Returns the number of in-sync replica sets that contain a node. */
+  long inSyncShards(RingNode of) {
+    return table().rows().stream().filter(row -> row.inSync().contains(of.member())).count();
   }
 
   /** Returns a node's health according to gossip. An unreachable node is at least suspect. */
@@ -236,6 +243,10 @@ public final class RingView {
     }
     if (self.state() == RingNode.State.STOPPING) {
       return "the cache is stopping";
+    }
+    String conflict = node.settings().minimumConflict(table().shape().copies());
+    if (!conflict.isEmpty()) {
+      return conflict;
     }
     List<Integer> unavailable = unavailable();
     if (!unavailable.isEmpty()) {

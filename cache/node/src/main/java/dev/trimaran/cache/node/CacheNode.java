@@ -125,10 +125,10 @@ public final class CacheNode implements AutoCloseable {
       listener.limits(limits(config.listeners()));
       ListenerTls tls = encryption.clients() == null ? loadTls(config) : encryption.clients();
       execution.role().listen();
-      onLoop(() -> {
-        execution.start(outside.disk(), listener);
-        execution.load(outside.disk());
-      });
+      var started = new CompletableFuture<CompletableFuture<Void>>();
+      onLoop(() -> started.complete(execution.start(outside.disk(), listener)));
+      started.join().join();
+      onLoop(() -> execution.load(outside.disk()));
       awaitBaseSnapshot();
       for (InetSocketAddress address : config.listeners().addresses()) {
         addresses.add(open(address, tls));

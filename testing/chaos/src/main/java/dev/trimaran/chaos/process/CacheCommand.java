@@ -21,8 +21,8 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     description = {
       "Injects faults into a cache cluster while it grows and shrinks.",
-      "Kills, pauses and partitions nodes while the cluster grows from three nodes to five and"
-          + " shrinks back to three. Then checks that no acknowledged write was lost."
+      "Kills, pauses and partitions nodes while the cluster grows from three nodes to five,"
+          + " changes its replication factor twice, and shrinks back to three. Then checks that no acknowledged write was lost."
     },
     footer = {"", "Example:", "  trimaran chaos cache --faults kill,cut --seconds 120"})
 final class CacheCommand implements Callable<Integer> {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   user failover MARK             the incarnations that have a {@link Mark}, as in "#4 7"
+ *   user failover minimum          the min-copies of each incarnation, as in "#4:1 7:2"
  *   user failover abandoned NODE   where the cluster continued without NODE: "#VNODE:EPOCH:VERSION ..."
  * </pre>
  *
@@ -30,6 +32,7 @@ public final class FailoverRecords {
   public static final String ANY_NODE = "";
 
   private static final String ABANDONED = "user failover abandoned ";
+  private static final String MINIMUM = "user failover minimum";
   private static final String COMMENT = "#";
 
   /** A fact about the files of one incarnation. Without the mark, the fact is unknown. */
@@ -76,10 +79,31 @@ public final class FailoverRecords {
 
   private FailoverRecords() {}
 
-  /** Returns the command that gives a node exactly these marks, or null if none is needed. */
-  public static @Nullable TableCommand setMarks(
-      OwnershipTable table, Member member, Set<Mark> marks) {
+  /** Returns an incarnation's {@code min-copies}, or 0 if it has not reported that setting. */
+  public static int minCopies(OwnershipTable table, Member member) {
+    String prefix = member.run() + ":";
+    return words(table, MINIMUM).stream()
+        .filter(word -> word.startsWith(prefix))
+        .mapToInt(word -> Integer.parseInt(word.substring(prefix.length())))
+        .findFirst()
+        .orElse(0);
+  }
+
+  /**
+   * Returns the command that gives a node exactly these marks and this {@code min-copies}, or null
+   * if none is needed.
+   */
+  public static @Nullable TableCommand report(
+      OwnershipTable table, Member member, Set<Mark> marks, int minCopies) {
     Map<String, String> texts = new TreeMap<>();
+    if (minCopies(table, member) != minCopies) {
+      StringJoiner text = new StringJoiner(" ");
+      for (RingNode node : table.nodes().values()) {
+        int minimum = node.member().equals(member) ? minCopies : minCopies(table, node.member());
+        text.add(node.run() + ":" + minimum);
+      }
+      texts.put(MINIMUM, text.toString());
+    }
     for (Mark mark : Mark.values()) {
       if (mark.isOn(table, member) != marks.contains(mark)) {
         texts.put(

@@ -81,21 +81,22 @@ public record OwnershipTable(
             : withNode(member.node(), node.with(state), lastRun);
       }
       case TableCommand.Forget(Member member) -> forget(member);
-      case TableCommand.SetPlan(long previous, List<List<String>> holders) ->
-          previous != plan.number() || holders.size() != rows.size()
-              ? this
-              : new OwnershipTable(
-                  version + 1,
-                  id,
-                  shape,
-                  lastRun,
-                  nodes,
-                  rows,
-                  new Numbered<>(previous + 1, holders),
-                  definitions);
+      case TableCommand.SetPlan set -> setPlan(set, shape);
+      case TableCommand.SetReplicationFactor set ->
+          set.lastRun() == lastRun
+              ? setPlan(set.plan(), new RingShape(shape.slots(), set.copies(), shape.founders()))
+              : this;
       case TableCommand.Define define -> define(define);
       case TableCommand.Recover(String survivor) -> Recovery.of(this, survivor);
     };
+  }
+
+  private OwnershipTable setPlan(TableCommand.SetPlan set, RingShape next) {
+    if (set.previous() != plan.number() || set.holders().size() != rows.size()) {
+      return this;
+    }
+    var planned = new Numbered<>(set.previous() + 1, set.holders());
+    return new OwnershipTable(version + 1, id, next, lastRun, nodes, rows, planned, definitions);
   }
 
   private static boolean mayBecome(RingNode.State before, RingNode.State next) {

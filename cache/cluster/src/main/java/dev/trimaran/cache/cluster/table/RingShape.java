@@ -4,8 +4,8 @@ import dev.trimaran.base.Checks;
 import dev.trimaran.cache.core.model.Slots;
 
 /**
- * The permanent settings of a cluster. The first node sets them, and all other nodes must use the
- * same number of virtual nodes.
+ * The stored settings of a cluster. The first node sets them, and all other nodes must use the same
+ * number of virtual nodes. Only the replication factor can be changed later.
  *
  * @param copies the replication factor, which includes the primary
  * @param founders the number of nodes that the cluster waits for while it forms

@@ -30,6 +30,7 @@ public final class TableCodec {
   private static final int SET_PLAN = 5;
   private static final int DEFINE = 6;
   private static final int RECOVER = 7;
+  private static final int SET_REPLICATION_FACTOR = 8;
   private static final List<RingNode.State> STATES = List.of(RingNode.State.values());
 
   private interface Reader<T> {
@@ -55,6 +56,10 @@ public final class TableCodec {
       case TableCommand.Forget(Member member) -> member(out.u8(FORGET), member);
       case TableCommand.SetPlan(long previous, List<List<String>> holders) ->
           plan(out.u8(SET_PLAN).varint(previous), holders);
+      case TableCommand.SetReplicationFactor(int copies, int lastRun, TableCommand.SetPlan set) -> {
+        out.u8(SET_REPLICATION_FACTOR).varint(copies).varint(lastRun);
+        plan(out.varint(set.previous()), set.holders());
+      }
       case TableCommand.Define(long previous, SortedMap<String, String> changes) ->
           texts(out.u8(DEFINE).varint(previous), changes);
       case TableCommand.Recover(String survivor) -> out.u8(RECOVER).string(survivor);
@@ -78,6 +83,9 @@ public final class TableCodec {
       }
       case FORGET -> new TableCommand.Forget(member(in));
       case SET_PLAN -> new TableCommand.SetPlan(in.varint(), plan(in));
+      case SET_REPLICATION_FACTOR ->
+          new TableCommand.SetReplicationFactor(
+              number(in), number(in), new TableCommand.SetPlan(in.varint(), plan(in)));
       case RECOVER -> new TableCommand.Recover(in.string());
       case DEFINE -> new TableCommand.Define(in.varint(), texts(in));
       default -> throw new DecodeException("unknown command kind " + kind);

@@ -32,6 +32,14 @@ public sealed interface TableCommand {
   record SetPlan(long previous, List<List<String>> holders) implements TableCommand {}
 
   /**
+   * Sets the replication factor together with the plan for it.
+   *
+   * @param lastRun must equal the table's, or the command is ignored, because a node that has
+   *     started since the proposal may need another factor
+   */
+  record SetReplicationFactor(int copies, int lastRun, SetPlan plan) implements TableCommand {}
+
+  /**
    * Continues with one voter after the loss of a majority, and declares all other nodes lost. Only
    * an offline recovery writes this command. Repeating it before the survivor starts is harmless.
    */

@@ -55,6 +55,23 @@ class OwnershipTableTest {
     assertThat(table.apply(command)).isSameAs(table);
   }
 
+  private TableCommand factor(int copies) {
+    var plan = new TableCommand.SetPlan(table.plan().number(), table.plan().value());
+    return new TableCommand.SetReplicationFactor(copies, table.lastRun(), plan);
+  }
+
+  @Test
+  void aChangeOfTheFactorIsIgnoredAfterARestartOrAnotherPlan() {
+    TableCommand beforeRestart = factor(1);
+    changes(join("a", 1));
+    changesNothing(beforeRestart);
+    TableCommand raise = factor(3);
+    changes(raise);
+    assertThat(table.shape().copies()).isEqualTo(3);
+    changes(factor(2));
+    changesNothing(raise);
+  }
+
   private RingNode node(String name) {
     return Objects.requireNonNull(table.nodes().get(name));
   }

@@ -67,6 +67,15 @@ class TableCodecTest {
   }
 
   @Test
+  void aChangeOfTheReplicationFactorKeepsItsEncoding() throws DecodeException {
+    var plan = new TableCommand.SetPlan(5, List.of(List.of("a")));
+    var command = new TableCommand.SetReplicationFactor(3, 9, plan);
+    byte[] released = HexFormat.of().parseHex("010803090501010161");
+    assertThat(TableCodec.encode(command)).isEqualTo(released);
+    assertThat(TableCodec.decodeCommand(released)).isEqualTo(command);
+  }
+
+  @Test
   void commandsAndTablesRoundTrip() throws DecodeException {
     OwnershipTable table = OwnershipTable.EMPTY;
     for (TableCommand command : COMMANDS) {

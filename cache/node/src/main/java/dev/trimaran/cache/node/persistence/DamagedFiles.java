@@ -20,25 +20,21 @@ public record DamagedFiles(Disk disk) {
   private static final String DIRECTORY = "damaged";
 
   /**
-   * Verifies the log and the snapshot, and moves them all aside if one is damaged. This must happen
-   * before the replay, because a partly loaded replica would be taken for a complete one. This
-   * method blocks.
+   * Verifies the log and the snapshot, and returns a description of their damage, or null. This
+   * must happen before the replay, because a partly loaded replica would be taken for a complete
+   * one. This method blocks.
    *
    * @param onProgress called for each stored request
    */
-  public void verifyOrMoveAside(Runnable onProgress) throws IOException {
+  public @Nullable String verify(Runnable onProgress) throws IOException {
     Recovery.announce(disk, "verifying");
     try {
       Recovery.Recovered found =
           Recovery.read(disk, (timeMs, database, request) -> onProgress.run());
       requireCompleteAfterCleanStop(found);
+      return null;
     } catch (DamagedFileException e) {
-      moveAside();
-      LOG.warn(
-          "{}. This node repairs itself: it has moved the cache's files to {}, and will copy their"
-              + " keys from the other nodes",
-          e.finding(),
-          path());
+      return e.finding();
     }
   }
 
@@ -57,8 +53,10 @@ public record DamagedFiles(Disk disk) {
   /**
    * Moves the newest files first. A crash therefore leaves either an older state, as after a power
    * failure, or files that the next start rejects again.
+   *
+   * @param damage the result of {@link #verify}
    */
-  private void moveAside() throws IOException {
+  public void moveAside(String damage) throws IOException {
     await(done -> disk.syncDirectory("", Disk.IoQueue.BULK, done));
     for (String name : disk.list("").reversed()) {
       if (Layout.generation(name) != Long.MAX_VALUE) {
@@ -68,6 +66,11 @@ public record DamagedFiles(Disk disk) {
         await(done -> disk.syncDirectory("", Disk.IoQueue.BULK, done));
       }
     }
+    LOG.warn(
+        "{}. This node repairs itself: it has moved the cache's files to {}, and will copy their"
+            + " keys from the other nodes",
+        damage,
+        path());
   }
 
   private String unusedName(String name) throws IOException {

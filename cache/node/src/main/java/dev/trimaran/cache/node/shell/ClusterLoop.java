@@ -33,7 +33,6 @@ import dev.trimaran.cache.node.cluster.RingStatus;
 import dev.trimaran.cache.node.cluster.TableGroup;
 import dev.trimaran.cache.node.listener.Connection;
 import dev.trimaran.cache.node.persistence.ClusterSource;
-import dev.trimaran.cache.node.persistence.DamagedFiles;
 import dev.trimaran.cache.node.persistence.Persistence;
 import dev.trimaran.cache.node.persistence.Replayer;
 import dev.trimaran.cache.node.persistence.SnapshotSource;
@@ -86,6 +85,7 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
   private final BusPort bus;
   private final ClusterNode node;
   private final ClusterMemory memory;
+  private final DamageCheck damage;
   private final ClusterStorage storage = new ClusterStorage(() -> parts().engine());
   private final ArrayDeque<Input.Received> inbox = new ArrayDeque<>();
   private final Runnable flush = this::flush;
@@ -94,7 +94,6 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
 
   private List<Effect.Send> awaitingDurability = new ArrayList<>();
   private @Nullable TextFiles files;
-  private @Nullable DamagedFiles damaged;
   private @Nullable Client lastClient;
   private @Nullable Alarm ticks;
 
@@ -119,6 +118,7 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
     ClusterNode.EngineFactory engine =
         (versions, journal) -> factory.create(shared, versions, journal);
     node = new ClusterNode(setup.node(), this, context.process().randomness(), engine);
+    damage = new DamageCheck(node.peers(), setup.node().facts().voter());
   }
 
   /** Returns the state machine that this class runs. */
@@ -164,7 +164,7 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
     if (id != null && !id.equals(ClusterIdFile.format(clusterId.getAsLong()))) {
       storeClusterId(clusterId.getAsLong());
     }
-    damaged = disk == null ? null : new DamagedFiles(disk);
+    damage.use(disk);
     setTime();
     step(new Input.Started(clusterId.getAsLong()));
     TableGroup group = setup.group();
@@ -176,16 +176,14 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
   }
 
   @Override
+  public CompletableFuture<Void> verify(Runnable yieldToLoop) throws IOException {
+    return damage.verify(periodically(yieldToLoop));
+  }
+
+  @Override
   public void replay(Persistence from, Runnable check, Runnable yieldToLoop) throws IOException {
-    Runnable share = periodically(yieldToLoop);
-    if (damaged != null) {
-      // Without other replicas, no node could replace the files, so damage must stop the start.
-      if (setup.node().shape().copies() > 1) {
-        damaged.verifyOrMoveAside(share);
-      }
-      storage.discarded(damaged.exist() ? damaged : null);
-    }
-    from.start(replayer(check, share));
+    storage.discarded(damage.resolve());
+    from.start(replayer(check, periodically(yieldToLoop)));
   }
 
   /** Returns an action that runs {@code yieldToLoop} at most once per tick. */
@@ -337,6 +335,7 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
     flushSoon();
     bus.beat(node.aliveFrame(), node.addresses());
     bus.limitMemory(context.process().heap().account());
+    damage.tick();
     updateStatus();
     if (node.hasLeft()) {
       leftCluster.complete(null);

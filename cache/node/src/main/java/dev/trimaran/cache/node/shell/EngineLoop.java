@@ -199,14 +199,16 @@ public final class EngineLoop implements RequestHandler {
 
   /**
    * Performs the first step of the startup, in which a cluster member begins to join its cluster.
-   * {@link #load} is the second step.
+   * {@link #load} is the second step, and must wait for the returned future.
    *
    * @param disk the disk, or null if nothing is persisted
    */
-  public void start(@Nullable Disk disk, CacheListener serving) throws IOException {
+  public CompletableFuture<Void> start(@Nullable Disk disk, CacheListener serving)
+      throws IOException {
     listener = serving;
     script.setListener(serving);
     role.start(disk);
+    return role.verify(serving::serveOtherClients);
   }
 
   /** Loads the files from the disk that was passed to {@link #start}, and starts the timers. */

@@ -58,6 +58,15 @@ public sealed interface Role permits Standalone, ClusterLoop {
   void start(@Nullable Disk disk) throws IOException;
 
   /**
+   * Verifies the stored data, and returns a future that completes when {@link #replay} may begin.
+   *
+   * @param yieldToLoop lets the event loop run other tasks
+   */
+  default CompletableFuture<Void> verify(Runnable yieldToLoop) throws IOException {
+    return CompletableFuture.completedFuture(null);
+  }
+
+  /**
    * Loads the stored data.
    *
    * @param check called before each stored request; it can throw to abort the replay

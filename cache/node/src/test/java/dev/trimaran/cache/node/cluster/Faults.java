@@ -61,7 +61,7 @@ final class Faults {
     NodeId id = SimulatedCluster.id(name);
     NodeId other = SimulatedCluster.id(anyNode());
     NetworkFaults network = simulation.network();
-    switch (random.nextInt(19)) {
+    switch (random.nextInt(21)) {
       case 0, 1 -> lasting(name, "kill", () -> cluster.kill(name), () -> restart(name));
       case 2 -> lasting(name, "stop", () -> cluster.cache(name).stop(), () -> restart(name));
       case 3, 4 -> away(name, "pause", () -> simulation.pause(id), () -> simulation.resume(id));
@@ -86,6 +86,7 @@ final class Faults {
           lasting(name, "lose directory", () -> cluster.loseDirectory(name), () -> restart(name));
       case 15 -> declareLost(name);
       case 16 -> operate(name, "CONFIG SET auto-aof-rewrite-min-size 8192");
+      case 17, 18 -> operate(name, "RING REPLICATION-FACTOR " + (1 + random.nextInt(4)));
       default -> snapshot(name);
     }
   }

@@ -17,6 +17,7 @@ import dev.trimaran.cache.node.listener.CacheListener;
 import dev.trimaran.cache.node.listener.HeapShare;
 import dev.trimaran.cache.node.listener.Transport;
 import dev.trimaran.cache.node.model.CacheConfig;
+import dev.trimaran.cache.node.persistence.DamagedFileException;
 import dev.trimaran.cache.node.shell.ClusterLoop;
 import dev.trimaran.cache.node.shell.EngineLoop;
 import java.io.IOException;
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -106,8 +108,10 @@ final class SimulatedCache {
     listener = new CacheListener(loop, Transport.NIO, heap, execution, this::failed);
     member.leftCluster().thenRun(this::close);
     bus().listen();
-    runIo(() -> execution.start(world.disk(), listener));
-    cluster.simulation.at(Duration.ofMillis(loadMs), () -> runIo(this::load));
+    var started = new CompletableFuture<Void>();
+    runIo(() -> execution.start(world.disk(), listener).thenAccept(started::complete));
+    cluster.simulation.at(
+        Duration.ofMillis(loadMs), () -> started.thenRun(() -> runIo(this::load)));
   }
 
   /**
@@ -239,7 +243,9 @@ final class SimulatedCache {
   }
 
   private void failed(Throwable cause) {
-    boolean hasDiskFailed = cause instanceof IOException && !(cause instanceof DiskFullException);
+    boolean hasDiskFailed =
+        (cause instanceof IOException && !(cause instanceof DiskFullException))
+            || (cluster.expectsDamage && cause.getCause() instanceof DamagedFileException);
     if ((cause instanceof RefusedByClusterException && cluster.allowsRefusals)
         || (hasDiskFailed && cluster.allowsDiskFailures)) {
       log.accept(Level.ERROR, "the cache is stopping: " + cause.getMessage());

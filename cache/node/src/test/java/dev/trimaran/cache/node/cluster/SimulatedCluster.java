@@ -150,6 +150,9 @@ final class SimulatedCluster {
   /** Protocol versions that override the current one, by node name, from the next start. */
   final Map<String, Integer> releases = new TreeMap<>();
 
+  /** Values of {@code min-copies} that override the shape's, by node name, from the next start. */
+  final Map<String, Integer> minimums = new TreeMap<>();
+
   /** Whether a test has changed the memory of a replica on purpose. */
   boolean expectsChangedMemory;
 
@@ -223,7 +226,7 @@ final class SimulatedCluster {
             new NodeFacts(name, name + ":1", name + ":2", name, "", 1, isVoter(name), release),
             new RingShape(new Slots(shape.vnodes()), shape.copies(), voters),
             isVoter(name) ? List.of() : List.of("n1", "n2", "n3"),
-            shape.rules(),
+            rules(name),
             Consistency.DEFAULT,
             false);
     CacheConfig config =
@@ -238,6 +241,17 @@ final class SimulatedCluster {
             "",
             "yes");
     running.put(name, new SimulatedCache(this, settings, config, loadMs));
+  }
+
+  private RingRules rules(String name) {
+    RingRules shared = shape.rules();
+    return new RingRules(
+        minimums.getOrDefault(name, shared.minCopies()),
+        shared.timeoutMs(),
+        shared.moveBytesPerSecond(),
+        shared.backlogBytes(),
+        shared.restartGraceMs(),
+        shared.bugs());
   }
 
   /** Simulates SIGKILL. Everything that the node has written stays readable. */

@@ -91,6 +91,11 @@ public final class Access {
     users.storeReplacedPasswords();
   }
 
+  /** Returns the users whose stored password is not the configured one. This method blocks. */
+  public List<String> usersWithOtherPassword() throws IOException {
+    return users.withOtherPassword();
+  }
+
   /**
    * The parts of the node that access control reads and writes.
    *

@@ -171,6 +171,22 @@ final class Users {
     return cached;
   }
 
+  /** Returns the logins whose configured password has no effect, because another one is stored. */
+  List<String> withOtherPassword() throws IOException {
+    List<String> logins = new ArrayList<>();
+    for (String login : DEFAULT_LOGINS) {
+      String configured = configuredPasswords.get(login);
+      User user = configured == null ? null : find(login).user();
+      if (configured != null
+          && user != null
+          && !isInitialHash(configured, user.password())
+          && !user.password().matches(configured)) {
+        logins.add(login);
+      }
+    }
+    return logins;
+  }
+
   /**
    * Stores the replaced default passwords, so that they also apply on nodes without the setting.
    */

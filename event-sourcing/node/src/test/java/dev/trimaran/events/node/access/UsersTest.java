@@ -97,6 +97,8 @@ final class UsersTest {
     assertThat(password(configured, "ops")).isEqualTo(PasswordHash.DUMMY);
 
     configured.storeReplacedPasswords();
+    assertThat(configured.withOtherPassword()).containsExactly("admin");
+    assertThat(users(Map.of("admin", "own")).withOtherPassword()).isEmpty();
     assertThat(password(plain, "ops")).isEqualTo(PasswordHash.DUMMY);
     users(Map.of("ops", "later")).storeReplacedPasswords();
     assertThat(password(plain, "ops")).isNotEqualTo(PasswordHash.DUMMY);

@@ -23,9 +23,10 @@ import java.util.function.Consumer;
 /**
  * The fault test of the cache cluster. The cluster starts with three voters, grows by two nodes
  * that only store data, and shrinks back to the voters. Each of these three sizes is a stage of the
- * test. Faults are injected in every stage and during both transitions. Each key has only two
- * replicas, so two overlapping failures could legitimately lose data. The test therefore waits
- * until the data is fully replicated before it injects the next fault.
+ * test. With five nodes, the replication factor changes by one and is then set back. Faults are
+ * injected in every stage and during each change. By default, each key has only two replicas, so
+ * two overlapping failures could legitimately lose data. The test therefore waits until the data is
+ * fully replicated before it injects the next fault.
  */
 public final class CacheRun {
 
@@ -91,6 +92,11 @@ public final class CacheRun {
     cluster.addCacheNodes(ADDED_NODES);
     injectWhileMoving(nemesis, nemesis.pick(voters));
     runStage(nemesis);
+    int factor = CacheProbe.replicationFactor(voters.getFirst());
+    // A cluster that has as many replicas as nodes can only lower its factor.
+    changeFactor(
+        nemesis, factor < cluster.members().size() ? factor + 1 : cluster.members().size() - 1);
+    changeFactor(nemesis, Math.min(factor, cluster.members().size()));
     for (Node node : cluster.members()) {
       if (!node.isVoter()) {
         cluster.remove(node);
@@ -115,6 +121,15 @@ public final class CacheRun {
         inject(nemesis, fault, victim, victim == replicas.getFirst() ? "a primary" : "a replica");
       }
     }
+  }
+
+  private void changeFactor(Nemesis nemesis, int factor) throws IOException, InterruptedException {
+    Node first = cluster.members().getFirst();
+    cluster.await("the replication factor is " + factor, () -> CacheProbe.setFactor(first, factor));
+    String role =
+        "while moving %s shards for the replication factor %s"
+            .formatted(CacheProbe.moving(first), factor);
+    inject(nemesis, plan.faults().getFirst(), nemesis.pick(cluster.members()), role);
   }
 
   /** Injects a fault while data is moving. In an unsharded cluster, there may be none to move. */

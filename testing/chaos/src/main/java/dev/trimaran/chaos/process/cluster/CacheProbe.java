@@ -1,5 +1,6 @@
 package dev.trimaran.chaos.process.cluster;
 
+import dev.trimaran.chaos.process.resp.ErrorReply;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -41,6 +42,23 @@ public final class CacheProbe {
   /** Returns the number of virtual nodes whose data has not finished moving. */
   public static int moving(Node node) {
     return Integer.parseInt(info(node).getOrDefault("ring_vnodes_moving", "0"));
+  }
+
+  public static int replicationFactor(Node node) {
+    return Integer.parseInt(info(node).getOrDefault("ring_copies", "0"));
+  }
+
+  /** Starts to change the replication factor. Returns false if the request must be repeated. */
+  public static boolean setFactor(Node node, int factor) throws IOException {
+    try (var client = node.connectToCache()) {
+      client.call("RING", "REPLICATION-FACTOR", Integer.toString(factor));
+      return true;
+    } catch (ErrorReply e) {
+      if (e.text().startsWith("ERR ")) {
+        throw e;
+      }
+      return false;
+    }
   }
 
   static boolean hasJoined(Node node) {

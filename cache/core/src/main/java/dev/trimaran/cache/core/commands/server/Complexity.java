@@ -39,7 +39,7 @@ final class Complexity {
       O(1): sismember smove zcard zscore decr decrby get getdel getex getlease getset incr
       O(1): incrby incrbyfloat psetex set setex setlease dellease setnx softexpire
       O(1): softexpireat softttl strlen multi latency|latest acl|dryrun
-      O(1): client|consistency ring|lookup ring|add ring|remove
+      O(1): client|consistency ring|lookup ring|add ring|remove ring|replication-factor
       O(r): ring|show ring|plan
       O(1): client|no-touch script|kill script|debug function|kill function|stats
       O(1), and the script: eval evalsha eval_ro evalsha_ro fcall fcall_ro
