@@ -14,6 +14,7 @@
     <module>bank</module>
     <module>catalog</module>
     <module>state-machine</module>
+    <module>reservations</module>
     <module>spring-boot</module>
     <module>shop</module>
   </modules>

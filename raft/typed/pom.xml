@@ -38,6 +38,12 @@
     </dependency>
     <dependency>
       <groupId>dev.trimaran</groupId>
+      <artifactId>trimaran-linearizability</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimaran</groupId>
       <artifactId>trimaran-pki</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>

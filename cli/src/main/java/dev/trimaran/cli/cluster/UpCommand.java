@@ -142,7 +142,7 @@ public final class UpCommand extends ConsoleCommand {
           "Number of shards of the cache: 1 or 256. With 1, one node serves all keys and"
               + " another node holds a replica. With 256, the keys are sharded across all nodes."
               + " The default is 1, except that --nodes 1 runs a standalone cache. The number"
-              + " cannot be changed later.")
+              + " can be changed only by a restore.")
   @Nullable Integer vnodes;
 
   @Option(

@@ -27,7 +27,7 @@ final class ImportArrows {
           Map.entry("linearizability", Set.of()),
           Map.entry("raft.core", Set.of("base")),
           Map.entry("raft.node", Set.of("base", "raft.core")),
-          Map.entry("raft.typed", Set.of("base", "io", "simulation", "raft.node")),
+          Map.entry("raft.typed", Set.of("base", "io", "simulation", "raft.core", "raft.node")),
           Map.entry("raft.client", Set.of("base")),
           Map.entry("raft.kv", Set.of("base", "raft.core", "raft.node", "raft.client")),
           Map.entry("cache.core", Set.of("base")),

@@ -16,6 +16,10 @@ import java.util.stream.Stream;
  * network partitions and frequent snapshots. The test fails if results or states differ, if {@code
  * apply} throws an exception, or if the invariant fails.
  *
+ * <p>On the nodes, every second command has an ID and is repeated, and a listener follows each
+ * node. For a {@link TimedMachine}, time skips ahead to the next timer after every ten commands,
+ * and the test also fails if a command does not remove its timer.
+ *
  * <p>A failure is an {@link AssertionError} that names the seed. The system property {@code
  * sim.seed} runs only that seed. The test cannot detect a dependency on something that is constant
  * while it runs, such as the date, the locale or the iteration order of {@code Set.of}.
@@ -59,7 +63,7 @@ public final class MachineSimulator {
                   .toList();
           var scenario = new Scenario<M, C, R>(type, encoded, invariant);
           scenario.runAlone();
-          scenario.runInCluster(simulation);
+          new ClusterScenario<>(scenario, simulation).run();
         });
   }
 }

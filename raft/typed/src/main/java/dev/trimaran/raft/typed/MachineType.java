@@ -10,6 +10,7 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +38,8 @@ record MachineType<M extends TypedMachine<C, R>, C, R>(
         type.getName() + " cannot be a state machine; declare it as a final class");
     for (Type parent : type.getGenericInterfaces()) {
       if (parent instanceof ParameterizedType generic
-          && generic.getRawType() == TypedMachine.class) {
+          && (generic.getRawType() == TypedMachine.class
+              || generic.getRawType() == TimedMachine.class)) {
         Type[] arguments = generic.getActualTypeArguments();
         var states = new ValueCodec<M>(type, "the state machine");
         M created = ValueCodec.newInstance(type);
@@ -54,6 +56,14 @@ record MachineType<M extends TypedMachine<C, R>, C, R>(
         "the command and result types of "
             + type.getName()
             + " are unknown; declare it with 'implements TypedMachine<YourCommand, YourResult>'");
+  }
+
+  String name() {
+    return type.getSimpleName();
+  }
+
+  boolean isTimed() {
+    return TimedMachine.class.isAssignableFrom(type);
   }
 
   /** Returns the initial state, with the collection classes that a restored state would have. */
@@ -101,7 +111,59 @@ record MachineType<M extends TypedMachine<C, R>, C, R>(
   /**
    * Applies a command. The result is encoded at once, because it may refer to the mutable state.
    */
-  byte[] apply(M machine, C command) {
-    return results.encode(requireNonNull(machine.apply(command), "apply must not return null"));
+  byte[] apply(M machine, C command, long timeMs) {
+    R result =
+        machine instanceof TimedMachine<?, ?>
+            ? timed(machine).apply(command, Instant.ofEpochMilli(timeMs))
+            : machine.apply(command);
+    return results.encode(requireNonNull(result, "apply must not return null"));
+  }
+
+  private TimedMachine<C, R> timed(TypedMachine<C, R> machine) {
+    return (TimedMachine<C, R>) machine;
+  }
+
+  /** A timer that is due. */
+  record Due(Instant time, byte[] command) {
+    long timeMs() {
+      return millis(time);
+    }
+  }
+
+  /** Returns the time of the machine's next timer, or {@link Replica#NEVER}. */
+  long nextTimerMs(M machine) {
+    return isTimed()
+        ? timed(machine).nextTimer().map(timer -> millis(timer.time())).orElse(Replica.NEVER)
+        : Replica.NEVER;
+  }
+
+  /**
+   * Returns the machine's next timer if it is due, and otherwise null.
+   *
+   * @param fired the timer whose command has just been applied, if any
+   * @throws RuntimeException if the machine cannot name a usable timer
+   */
+  @Nullable Due due(M machine, long nowMs, @Nullable Due fired) {
+    TimedMachine.Timer<C> timer = isTimed() ? timed(machine).nextTimer().orElse(null) : null;
+    if (timer == null || millis(timer.time()) > nowMs) {
+      return null;
+    }
+    var due = new Due(timer.time(), encodeCommand(timer.command()));
+    if (fired != null
+        && fired.time().equals(due.time())
+        && Arrays.equals(fired.command(), due.command())) {
+      throw new IllegalStateException(
+          "nextTimer returns the same %s after it has fired; let the command remove its timer, and give timers with equal times different commands"
+              .formatted(timer.command().getClass().getSimpleName()));
+    }
+    return due;
+  }
+
+  /** Rounds up, so that no timer fires early. */
+  private static long millis(Instant time) {
+    if (time.getEpochSecond() >= Replica.NEVER / 1000 - 1) {
+      return Replica.NEVER;
+    }
+    return time.isBefore(Instant.EPOCH) ? 0 : time.plusNanos(999_999).toEpochMilli();
   }
 }

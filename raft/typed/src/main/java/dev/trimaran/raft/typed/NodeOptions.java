@@ -36,26 +36,21 @@ public final class NodeOptions {
   private static final Pattern ADDRESS =
       Pattern.compile("(\\[[^\\]]+]|[\\w.-]+):([1-9][0-9]{0,4})");
 
+  private record Port(@Nullable String listen, @Nullable Tls tls, boolean insecure) {}
+
   private final Path directory;
   private final List<String> founders;
   private final RaftNodeConfig raft;
-  private final @Nullable String listen;
-  private final @Nullable Tls tls;
-  private final boolean insecure;
+  private final Port port;
+  private final KnownIds.Limits ids;
 
-  NodeOptions(
-      Path directory,
-      List<String> founders,
-      RaftNodeConfig raft,
-      @Nullable String listen,
-      @Nullable Tls tls,
-      boolean insecure) {
+  private NodeOptions(
+      Path directory, List<String> founders, RaftNodeConfig raft, Port port, KnownIds.Limits ids) {
     this.directory = directory;
     this.founders = founders;
     this.raft = raft;
-    this.listen = listen;
-    this.tls = tls;
-    this.insecure = insecure;
+    this.port = port;
+    this.ids = ids;
   }
 
   /**
@@ -79,7 +74,11 @@ public final class NodeOptions {
     var raft = RaftNodeConfig.of(new NodeId(id), cluster, memberList(founders).voters());
     String listen = id > 0 && id <= founders.size() ? founders.get((int) id - 1) : null;
     return new NodeOptions(
-        requireNonNull(directory, "directory"), List.copyOf(founders), raft, listen, null, false);
+        requireNonNull(directory, "directory"),
+        List.copyOf(founders),
+        raft,
+        new Port(listen, null, false),
+        KnownIds.Limits.DEFAULT);
   }
 
   /**
@@ -88,13 +87,18 @@ public final class NodeOptions {
    */
   public NodeOptions withListenAddress(String address) {
     parse(address);
-    return new NodeOptions(directory, founders, raft, address, tls, insecure);
+    return new NodeOptions(
+        directory, founders, raft, new Port(address, port.tls(), port.insecure()), ids);
   }
 
   /** Makes the nodes authenticate each other and encrypt their traffic with mutual TLS. */
   public NodeOptions withTls(Tls mutualTls) {
     return new NodeOptions(
-        directory, founders, raft, listen, requireNonNull(mutualTls, "mutualTls"), insecure);
+        directory,
+        founders,
+        raft,
+        new Port(port.listen(), requireNonNull(mutualTls, "mutualTls"), port.insecure()),
+        ids);
   }
 
   /**
@@ -102,7 +106,8 @@ public final class NodeOptions {
    * address can then act as a node.
    */
   public NodeOptions withInsecureNetwork() {
-    return new NodeOptions(directory, founders, raft, listen, tls, true);
+    return new NodeOptions(
+        directory, founders, raft, new Port(port.listen(), port.tls(), true), ids);
   }
 
   /** Sets how long a command or query waits for the cluster. The default is 5 seconds. */
@@ -122,13 +127,34 @@ public final class NodeOptions {
                 old.closeTimeout())));
   }
 
+  /**
+   * Sets for how long the IDs of this node's commands are certainly known, and the memory for all
+   * IDs and their results. The defaults are one minute and 32 MiB, which holds about 200,000 IDs
+   * with small results. While the memory suffices, an ID is known for at least an hour. Use the
+   * same values on all nodes, because each command discards older IDs according to its own.
+   *
+   * @see TypedNode#execute(String, Object)
+   */
+  public NodeOptions withIdRetention(Duration retention, long maxBytes) {
+    Checks.argument(retention.toMillis() > 0, "the retention must be at least a millisecond");
+    Checks.argument(
+        maxBytes > 0 && maxBytes <= 1L << 30,
+        "the memory for IDs must be between 1 byte and 1 GiB");
+    return new NodeOptions(
+        directory, founders, raft, port, new KnownIds.Limits(retention.toMillis(), maxBytes));
+  }
+
+  KnownIds.Limits ids() {
+    return ids;
+  }
+
   /** Changes other Raft settings, such as the snapshot policy or {@link RaftNodeConfig#rejoin}. */
   public NodeOptions withRaft(UnaryOperator<RaftNodeConfig> change) {
     RaftNodeConfig changed = change.apply(raft);
     Checks.argument(
         changed.self().equals(raft.self()) && changed.voters().equals(raft.voters()),
         "withRaft cannot change the node ID or the voters; pass them to NodeOptions.of");
-    return new NodeOptions(directory, founders, changed, listen, tls, insecure);
+    return new NodeOptions(directory, founders, changed, port, ids);
   }
 
   /** Returns the Raft settings, with the cluster ID that {@link RaftGroups#recover} needs. */
@@ -141,6 +167,7 @@ public final class NodeOptions {
   }
 
   RealWorld openWorld() throws IOException {
+    String listen = port.listen();
     if (listen == null) {
       throw new IllegalArgumentException(
           "node %s is not one of the %s founders; correct its ID, or call withListenAddress"
@@ -152,12 +179,13 @@ public final class NodeOptions {
       throw new IOException("cannot listen on " + listen + ": unknown host; check the name");
     }
     Checks.argument(
-        tls != null || insecure || address.getAddress().isLoopbackAddress(),
+        port.tls() != null || port.insecure() || address.getAddress().isLoopbackAddress(),
         "anyone who can reach "
             + listen
             + " could act as a node; call withTls, or withInsecureNetwork on a private network");
     return RealWorld.open(
-        new RealWorldConfig(raft.self(), raft.clusterId(), directory, address, Map.of()), tls);
+        new RealWorldConfig(raft.self(), raft.clusterId(), directory, address, Map.of()),
+        port.tls());
   }
 
   private static MemberList memberList(List<String> founders) {

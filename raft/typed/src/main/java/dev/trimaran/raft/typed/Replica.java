@@ -1,49 +1,67 @@
 package dev.trimaran.raft.typed;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.base.codec.DecodeException;
+import dev.trimaran.base.codec.Decoder;
+import dev.trimaran.base.codec.Encoder;
 import dev.trimaran.raft.node.RaftException;
 import dev.trimaran.raft.node.StateMachine;
 import dev.trimaran.raft.typed.encoding.DeepCopy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One node's instance of a typed machine, as a state machine of the Raft library.
- *
- * <p>To undo a command that throws, the replica keeps an encoded checkpoint and a journal of the
- * commands that have succeeded since. Replaying the journal on the checkpoint always gives the
- * current state. The checkpoint is renewed when the journal outgrows it, so the average cost of a
- * command does not depend on the size of the state.
+ * One node's instance of a typed machine, as a state machine of the Raft library. An entry first
+ * fires the timers that are due at its time, and then applies its command unless its ID is known.
  */
 final class Replica<M extends TypedMachine<C, R>, C, R> implements StateMachine {
 
+  /** The value of {@link #timerMs} without a timer. */
+  static final long NEVER = Long.MAX_VALUE;
+
+  /** The maximum number of timers that one entry fires. This is part of the log's format. */
+  static final int MAX_TIMERS = 1000;
+
+  /** How long timers wait after one of them has failed. This is part of the log's format. */
+  static final long TIMER_PAUSE_MS = Duration.ofMinutes(1).toMillis();
+
   private static final Logger LOG = LoggerFactory.getLogger(TypedNode.class);
-  private static final int MIN_JOURNAL_BYTES = 16 << 10;
   private static final int CHUNK_BYTES = 256 << 10;
 
   /** Observes each command after it has been applied or undone, while the state is locked. */
   interface Listener<M> {
-    void applied(long index, M state, Outcome outcome);
+    void applied(Step step, M state, Outcome outcome);
   }
+
+  /** The command that is applied as number {@code ordinal} of a log entry, counted from 0. */
+  record Step(long index, int ordinal, LogEntry.@Nullable Id id) {}
 
   private final MachineType<M, C, R> type;
   private final Listener<M> listener;
+  private final List<Feed<M, C, R>> feeds = new CopyOnWriteArrayList<>();
+  private volatile long timerMs;
+  private volatile Runnable onTimerChange = () -> {};
 
   /** Guards the fields below. It is fair, so that queries and commands cannot starve each other. */
   private final ReentrantLock lock = new ReentrantLock(true);
 
-  private final List<byte[]> journal = new ArrayList<>();
-  private long journalBytes;
-  private byte[] checkpoint;
-  private M state;
+  private UndoableState<M, C, R> state;
+  private KnownIds ids = new KnownIds();
+
+  /** The latest time in the log, or 0 if no entry has had a time. */
+  private long timeMs;
+
+  private long timersPausedUntilMs;
 
   /** False while a command runs, and forever if an error has left the state partly changed. */
   private boolean consistent = true;
@@ -51,15 +69,18 @@ final class Replica<M extends TypedMachine<C, R>, C, R> implements StateMachine 
   /** Whether the log has had no command yet. A snapshot records this with a mark. */
   private boolean isInitial = true;
 
+  /** Whether the state is still that of the constructor. */
+  private boolean isNew = true;
+
   private long snapshots;
   private boolean hasWarned;
 
   Replica(MachineType<M, C, R> type, Listener<M> listener) {
     this.type = type;
     this.listener = listener;
-    state = type.initial();
-    checkpoint = type.states().encode(state);
+    state = new UndoableState<>(type, type.states().encode(type.initial()));
     warn(type.initialProblem());
+    publishTimer();
   }
 
   /**
@@ -68,16 +89,18 @@ final class Replica<M extends TypedMachine<C, R>, C, R> implements StateMachine 
   private void warn(@Nullable String problem) {
     if (problem != null) {
       hasWarned = true;
-      LOG.warn(
-          "The state of {} does not survive a snapshot: {}", type.type().getSimpleName(), problem);
+      LOG.warn("The state of {} does not survive a snapshot: {}", type.name(), problem);
     }
   }
 
   @Override
   public Outcome apply(long index, long term, byte[] encoded) {
+    LogEntry entry;
     C command;
     try {
-      command = type.commands().decode(encoded);
+      entry = LogEntry.decode(encoded);
+      Checks.argument(type.isTimed() || !entry.firesTimers(), "it is for a TimedMachine");
+      command = entry.isTick() ? null : type.commands().decode(entry.command());
     } catch (IllegalArgumentException e) {
       // Skipping the command would make this node diverge from the nodes that can read it.
       throw new IllegalStateException(unreadable("the command at index " + index, e), e);
@@ -85,73 +108,144 @@ final class Replica<M extends TypedMachine<C, R>, C, R> implements StateMachine 
     lock.lock();
     try {
       consistent = false;
-      if (isInitial && type.marksCommands() && !MachineType.isMarked(encoded)) {
-        setCheckpoint(type.unmarkedInitial());
-        state = type.states().decode(checkpoint);
+      if (isInitial && type.marksCommands() && !entry.hasTime() && !MachineType.isMarked(encoded)) {
+        state = new UndoableState<>(type, type.unmarkedInitial());
       }
       isInitial = false;
-      Outcome outcome = applyOrUndo(index, command, encoded);
+      isNew = false;
+      int fired = entry.firesTimers() ? fireTimers(index, Math.max(timeMs, entry.timeMs())) : 0;
+      timeMs = Math.max(timeMs, entry.timeMs());
+      Outcome outcome =
+          command == null
+              ? Outcome.NONE
+              : applyOnce(new Step(index, fired, entry.id()), command, entry.command());
       consistent = true;
-      if (journalBytes > Math.max(MIN_JOURNAL_BYTES, checkpoint.length)) {
-        setCheckpoint(type.states().encode(state));
-      }
-      listener.applied(index, state, outcome);
+      publishTimer();
       return outcome;
     } finally {
       lock.unlock();
     }
   }
 
-  private Outcome applyOrUndo(long index, C command, byte[] encoded) {
-    try {
-      return applyAndRecord(command, encoded);
-    } catch (Exception firstFailure) {
-      state = type.states().decode(checkpoint);
-      for (byte[] earlier : journal) {
-        state.apply(type.commands().decode(earlier));
+  private Outcome applyOnce(Step step, C command, byte[] encoded) {
+    LogEntry.Id id = step.id();
+    Outcome outcome = id == null ? null : ids.admit(id, timeMs);
+    if (outcome == null) {
+      outcome = run(step, command, encoded);
+      if (id != null) {
+        ids.add(id, timeMs, outcome);
       }
     }
-    // Decoding makes collections mutable, so the command may succeed on a node that has restored a
-    // snapshot.
-    // A second attempt on a decoded state has the same outcome on all nodes.
-    setCheckpoint(type.states().encode(state));
-    state = type.states().decode(checkpoint);
-    try {
-      return applyAndRecord(type.commands().decode(encoded), encoded);
-    } catch (Exception e) {
+    return outcome;
+  }
+
+  private Outcome run(Step step, C command, byte[] encoded) {
+    Outcome outcome = state.apply(command, encoded, timeMs);
+    if (outcome instanceof Outcome.Failed failed) {
       LOG.error(
           "{} failed to apply the {} at index {}; undoing the command",
-          type.type().getSimpleName(),
+          type.name(),
           command.getClass().getSimpleName(),
-          index,
-          e);
-      state = type.states().decode(checkpoint);
-      return new Outcome.Failed(e.toString(), e);
+          step.index(),
+          failed.cause());
+    } else {
+      feeds.forEach(feed -> feed.add(step.index(), encoded, outcome.encode()));
+    }
+    listener.applied(step, state.get(), outcome);
+    return outcome;
+  }
+
+  /** Returns the number of steps taken. */
+  private int fireTimers(long index, long untilMs) {
+    int steps = 0;
+    MachineType.Due previous = null;
+    while (steps < MAX_TIMERS && untilMs >= timersPausedUntilMs) {
+      MachineType.Due due;
+      try {
+        due = type.due(state.get(), untilMs, previous);
+      } catch (RuntimeException e) {
+        LOG.error("the timers of {} wait for a minute after index {}", type.name(), index, e);
+        timersPausedUntilMs = untilMs + TIMER_PAUSE_MS;
+        listener.applied(
+            new Step(index, steps, null), state.get(), new Outcome.Failed(e.toString(), e));
+        return steps + 1;
+      }
+      if (due == null) {
+        break;
+      }
+      timeMs = Math.max(timeMs, due.timeMs());
+      C command = type.commands().decode(due.command());
+      if (run(new Step(index, steps, null), command, due.command()) instanceof Outcome.Failed) {
+        timersPausedUntilMs = untilMs + TIMER_PAUSE_MS;
+      }
+      previous = due;
+      steps++;
+    }
+    return steps;
+  }
+
+  private void publishTimer() {
+    long dueMs;
+    try {
+      dueMs = type.nextTimerMs(state.get());
+    } catch (RuntimeException e) {
+      dueMs = 0; // The next entry fails in the same way on every node, and reports that.
+    }
+    dueMs = Math.max(dueMs, timersPausedUntilMs);
+    long next = dueMs <= timeMs ? 0 : dueMs;
+    if (next != timerMs) {
+      timerMs = next;
+      onTimerChange.run();
     }
   }
 
-  private Outcome applyAndRecord(C command, byte[] encoded) {
-    byte[] result = type.apply(state, command);
-    journal.add(encoded);
-    journalBytes += encoded.length;
-    return new Outcome.Returned(result);
+  /** Returns when an entry would fire a timer: 0 if any entry would, and else a time or NEVER. */
+  long timerMs() {
+    return timerMs;
   }
 
-  private void setCheckpoint(byte[] encoded) {
-    checkpoint = encoded;
-    journal.clear();
-    journalBytes = 0;
+  /** Sets the action that runs when {@link #timerMs} has changed. It must not block. */
+  void onTimerChange(Runnable action) {
+    onTimerChange = action;
   }
 
   /** Runs a query between two commands, and returns a copy of its answer. */
   <T extends @Nullable Object> T query(Function<? super M, T> query) {
-    lock.lock();
-    try {
+    return locked(() -> {
       if (!consistent) {
         throw new RaftException(
             RaftException.Reason.STOPPED, "an error in apply has stopped this node; see its log");
       }
-      return DeepCopy.of(query.apply(state));
+      return DeepCopy.of(query.apply(state.get()));
+    });
+  }
+
+  /** Starts to add changes to a feed, which begins with a gap if there have been any. */
+  void attach(Feed<M, C, R> feed) {
+    locked(() -> {
+      if (!isNew) {
+        feed.addGap();
+      }
+      return feeds.add(feed);
+    });
+  }
+
+  void detach(Feed<M, C, R> feed) {
+    feeds.remove(feed);
+  }
+
+  /** Captures the state, and runs an action before any further command. */
+  Supplier<M> capture(Runnable action) {
+    return locked(() -> {
+      action.run();
+      return state.capture();
+    });
+  }
+
+  private <T extends @Nullable Object> T locked(Supplier<T> task) {
+    lock.lock();
+    try {
+      return task.get();
     } finally {
       lock.unlock();
     }
@@ -169,45 +263,55 @@ final class Replica<M extends TypedMachine<C, R>, C, R> implements StateMachine 
 
   @Override
   public Snapshot snapshot() {
-    lock.lock();
-    try {
+    return locked(() -> {
       Checks.that(consistent, "a partly changed state must not be stored");
-      setCheckpoint(type.states().encode(state));
+      byte[] encoded = state.encode();
       // The check costs more than the snapshot, so the intervals between checks double.
       if (!hasWarned && Long.bitCount(++snapshots) == 1) {
-        warn(type.states().restoreProblem(state, checkpoint, true));
+        warn(type.states().restoreProblem(state.get(), encoded, true));
       }
-      return new Chunks(ByteBuffer.wrap(isInitial ? type.mark(checkpoint) : checkpoint));
-    } finally {
-      lock.unlock();
-    }
+      Encoder header = new Encoder(64);
+      if (timeMs != 0) {
+        ids.write(header.u8(LogEntry.VERSION).i64(timeMs).i64(timersPausedUntilMs));
+      }
+      return new Chunks(
+          header.toBuffer(), ByteBuffer.wrap(isInitial ? type.mark(encoded) : encoded));
+    });
   }
 
   @Override
   public void restore(InputStream snapshot) throws IOException {
-    byte[] encoded = snapshot.readAllBytes();
+    byte[] bytes = snapshot.readAllBytes();
     lock.lock();
     try {
-      state = type.states().decode(encoded);
-      setCheckpoint(encoded);
-      isInitial = MachineType.isMarked(encoded);
-    } catch (IllegalArgumentException e) {
+      var header = new Decoder(ByteBuffer.wrap(bytes));
+      boolean hasTime = header.u8() == LogEntry.VERSION;
+      timeMs = hasTime ? header.i64() : 0;
+      timersPausedUntilMs = hasTime ? header.i64() : 0;
+      ids = hasTime ? KnownIds.read(header) : new KnownIds();
+      state = new UndoableState<>(type, hasTime ? LogEntry.rest(bytes, header) : bytes);
+      isInitial = MachineType.isMarked(bytes);
+      isNew = false;
+      feeds.forEach(Feed::addGap);
+      publishTimer();
+    } catch (IllegalArgumentException | DecodeException e) {
       throw new IOException(unreadable("the snapshot", e), e);
     } finally {
       lock.unlock();
     }
   }
 
-  private String unreadable(String what, IllegalArgumentException cause) {
+  private String unreadable(String what, Exception cause) {
     return "%s cannot read %s: %s; start this node with a version of the application that can read it"
-        .formatted(type.type().getSimpleName(), what, cause.getMessage());
+        .formatted(type.name(), what, cause.getMessage());
   }
 
-  private record Chunks(ByteBuffer remaining) implements Snapshot {
+  private record Chunks(ByteBuffer header, ByteBuffer state) implements Snapshot {
     @Override
     public byte[] next() {
-      byte[] chunk = new byte[Math.min(CHUNK_BYTES, remaining.remaining())];
-      remaining.get(chunk);
+      ByteBuffer source = header.hasRemaining() ? header : state;
+      byte[] chunk = new byte[Math.min(CHUNK_BYTES, source.remaining())];
+      source.get(chunk);
       return chunk;
     }
 

@@ -1,29 +1,23 @@
 package dev.trimaran.raft.typed;
 
-import dev.trimaran.base.NodeId;
-import dev.trimaran.raft.node.RaftCluster;
-import dev.trimaran.raft.node.RaftNode;
-import dev.trimaran.raft.node.RaftNodeConfig;
-import dev.trimaran.raft.node.model.SnapshotPolicy;
-import dev.trimaran.simulation.Simulation;
-import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The runs of {@link MachineSimulator} for one seed. */
+/** The commands of {@link MachineSimulator} for one seed, and their runs on a single machine. */
 record Scenario<M extends TypedMachine<C, R>, C, R>(
     MachineType<M, C, R> type, List<byte[]> commands, Consumer<? super M> invariant) {
 
-  private static final List<NodeId> NODES = List.of(new NodeId(1), new NodeId(2), new NodeId(3));
-  private static final int COMMANDS_PER_FAULT = 10;
+  /** The simulation skips ahead only to timers within this time. */
+  static final long MAX_SKIP_MS = Duration.ofDays(3660).toMillis();
+
+  private static final long START_MS = Instant.parse("2030-01-01T00:00:00Z").toEpochMilli();
+  private static final int COMMANDS_PER_SKIP = 10;
   private static final int CONTEXT_CHARACTERS = 120;
 
   /** Runs without a cluster, where a difference between two runs has only one possible cause. */
@@ -42,31 +36,63 @@ record Scenario<M extends TypedMachine<C, R>, C, R>(
             + " that are referenced twice, and iteration in hash order");
   }
 
-  /** Returns the result and the state after each command. */
+  /** Returns the results and the states after each command and the timers that precede it. */
   private List<String> observe(UnaryOperator<M> beforeCommand) {
     List<String> observations = new ArrayList<>();
     M state = type.initial();
+    long nowMs = START_MS;
     for (byte[] command : commands) {
       M previous = state;
       try {
         state = beforeCommand.apply(state);
-        observations.add(inspect(state, type.apply(state, type.commands().decode(command))));
+        int position = observations.size();
+        boolean skips =
+            position % COMMANDS_PER_SKIP == 0 && type.nextTimerMs(state) - nowMs <= MAX_SKIP_MS;
+        // Every third command has the time of its predecessor.
+        long nextMs =
+            skips ? Math.max(nowMs, type.nextTimerMs(state)) : nowMs + position % 3 * 100L;
+        String timers = fireTimers(state, nowMs, nextMs);
+        nowMs = nextMs;
+        observations.add(
+            timers + inspect(state, type.apply(state, type.commands().decode(command), nowMs)));
       } catch (RuntimeException | AssertionError e) {
         String when = state == previous ? "" : " after a restore from a snapshot";
-        throw new AssertionError(label(observations.size()) + " failed" + when + ": " + e, e);
+        String timers = type.isTimed() ? " or a timer before it," : "";
+        throw new AssertionError(
+            label(observations.size()) + timers + " failed" + when + ": " + e, e);
       }
     }
     return observations;
   }
 
-  private String inspect(M state, byte[] result) {
+  private String fireTimers(M state, long fromMs, long untilMs) {
+    var observed = new StringBuilder();
+    long nowMs = fromMs;
+    MachineType.Due due = type.due(state, untilMs, null);
+    for (int fired = 0; due != null && fired < Replica.MAX_TIMERS; fired++) {
+      nowMs = Math.max(nowMs, due.timeMs());
+      observed.append(
+          inspect(state, type.apply(state, type.commands().decode(due.command()), nowMs)));
+      observed.append("; ");
+      due = type.due(state, untilMs, due);
+    }
+    return observed.toString();
+  }
+
+  /** Checks a state, and describes it together with the result of the command that led to it. */
+  String inspect(M state, byte[] result) {
     // Encoding also reports cycles, which canonicalText does not always detect.
     checkRestorable(type.states().restoreProblem(state, type.states().encode(state), false));
     invariant.accept(state);
     return "result "
-        + type.results().canonicalText(type.results().decode(result))
+        + resultText(result)
         + ", state "
-        + type.states().canonicalText(state);
+        + type.states().canonicalText(state)
+        + (type.isTimed() ? ", next timer " + type.nextTimerMs(state) : "");
+  }
+
+  String resultText(byte[] result) {
+    return type.results().canonicalText(type.results().decode(result));
   }
 
   private static void checkRestorable(@Nullable String problem) {
@@ -92,7 +118,7 @@ record Scenario<M extends TypedMachine<C, R>, C, R>(
     }
   }
 
-  private static AssertionError difference(String message, String one, String other) {
+  static AssertionError difference(String message, String one, String other) {
     int at = Arrays.mismatch(one.toCharArray(), other.toCharArray());
     return new AssertionError(message + ":\n  " + excerpt(one, at) + "\n  " + excerpt(other, at));
   }
@@ -101,88 +127,5 @@ record Scenario<M extends TypedMachine<C, R>, C, R>(
     int from = Math.max(0, at - CONTEXT_CHARACTERS);
     int to = Math.min(text.length(), at + CONTEXT_CHARACTERS);
     return (from > 0 ? "..." : "") + text.substring(from, to) + (to < text.length() ? "..." : "");
-  }
-
-  /** Runs on three nodes, whose faults also drop and reorder commands. */
-  void runInCluster(Simulation simulation) {
-    Map<Long, String> observations = new HashMap<>();
-    Replica.Listener<M> listener =
-        (index, state, outcome) -> compareNodes(observations, index, state, outcome);
-    var config =
-        RaftNodeConfig.of(NODES.getFirst(), 1, Set.copyOf(NODES))
-            .withSnapshots(new SnapshotPolicy(10, 1 << 20, 2));
-    var cluster = new RaftCluster<>(config, simulation::world, () -> new Replica<>(type, listener));
-    recover(simulation, cluster);
-    for (int i = 0; i < commands.size(); i++) {
-      List<RaftNode> running = cluster.nodes();
-      running.get(i % running.size()).propose(commands.get(i));
-      simulation.run(Duration.ofMillis(100));
-      checkFailures(simulation);
-      if ((i + 1) % COMMANDS_PER_FAULT == 0) {
-        simulation.faults().inject(() -> injectFault(simulation, cluster));
-      }
-    }
-    recover(simulation, cluster);
-    boolean converged =
-        simulation.runUntil(
-            () -> haveApplied(cluster, observations.keySet()), Duration.ofMinutes(1));
-    checkFailures(simulation);
-    if (!converged) {
-      throw new AssertionError("the nodes did not catch up after the faults had ended");
-    }
-  }
-
-  private static boolean haveApplied(RaftCluster<?> cluster, Set<Long> indexes) {
-    long applied = cluster.nodes().stream().mapToLong(RaftNode::applied).min().orElseThrow();
-    return !indexes.isEmpty() && indexes.stream().allMatch(index -> index <= applied);
-  }
-
-  private void compareNodes(Map<Long, String> observations, long index, M state, Outcome outcome) {
-    String actual =
-        switch (outcome) {
-          case Outcome.Returned returned -> inspect(state, returned.result());
-          case Outcome.Failed failed ->
-              throw new AssertionError("apply threw " + failed.description(), failed.cause());
-        };
-    String expected = observations.putIfAbsent(index, actual);
-    if (expected != null && !expected.equals(actual)) {
-      throw difference(
-          "the machine is not deterministic, or its state does not survive a snapshot."
-              + " Two nodes differ at index "
-              + index,
-          expected,
-          actual);
-    }
-  }
-
-  /** Replaces the previous fault, so that the cluster commits most commands. */
-  private static void injectFault(Simulation simulation, RaftCluster<?> cluster) {
-    recover(simulation, cluster);
-    NodeId victim = NODES.get(simulation.randomness().nextInt(NODES.size()));
-    switch (simulation.randomness().nextInt(3)) {
-      case 0 -> {
-        cluster.kill(victim);
-        simulation.crash(victim);
-      }
-      case 1 -> simulation.network().isolate(victim);
-      default -> {}
-    }
-  }
-
-  private static void recover(Simulation simulation, RaftCluster<?> cluster) {
-    simulation.network().heal();
-    try {
-      cluster.startAll();
-    } catch (IOException e) {
-      throw new AssertionError("a node cannot restart: " + e.getMessage(), e);
-    }
-  }
-
-  private static void checkFailures(Simulation simulation) {
-    var failures = simulation.failures().all();
-    if (!failures.isEmpty()) {
-      Throwable cause = failures.getFirst().cause();
-      throw new AssertionError("a node stopped: " + cause, cause);
-    }
   }
 }

@@ -18,6 +18,8 @@ package dev.trimaran.raft.typed;
  *       LocalTime}, {@code LocalDateTime} and {@code OffsetDateTime}
  * </ul>
  *
+ * <p>A machine that needs the time or timers implements {@link TimedMachine} instead.
+ *
  * <p>The state must be a tree: a mutable object that is referenced twice is restored as two
  * objects.
  *

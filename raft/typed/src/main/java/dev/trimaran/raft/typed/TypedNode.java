@@ -1,16 +1,26 @@
 package dev.trimaran.raft.typed;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.trimaran.base.port.Loops;
 import dev.trimaran.io.RealWorld;
+import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.node.Membership;
 import dev.trimaran.raft.node.RaftException;
 import dev.trimaran.raft.node.RaftGroups;
 import dev.trimaran.raft.node.RaftNode;
+import dev.trimaran.raft.node.StateMachine;
+import dev.trimaran.raft.node.model.ClusterMember;
+import dev.trimaran.raft.node.model.MemberList;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -18,7 +28,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One node of a cluster that replicates a {@link TypedMachine}. Any node accepts commands and
- * queries. Calls block and are thread-safe, and concurrent commands share their disk writes.
+ * queries. Calls are thread-safe, and concurrent commands share their disk writes.
  *
  * <pre>{@code
  * try (var node = TypedNode.start(Bank.class, NodeOptions.of(1, founders, directory))) {
@@ -39,21 +49,33 @@ public final class TypedNode<M extends TypedMachine<C, R>, C, R> implements Auto
   private static final Logger LOG = LoggerFactory.getLogger(TypedNode.class);
   private static final long FINAL_SNAPSHOT_TIMEOUT_SECONDS = 30;
 
-  private final MachineType<M, C, R> type;
+  /** The first protocol release of the member list whose nodes read entries with a time. */
+  private static final int RELEASE_WITH_TIME = 3;
+
+  /** The registration of a listener. */
+  public interface Subscription extends AutoCloseable {
+
+    /** Removes the listener. A call that is already running may finish afterward. */
+    @Override
+    void close();
+  }
+
   private final Replica<M, C, R> replica;
   private final RealWorld world;
   private final RaftGroups groups;
   private final Membership membership;
   private final RaftNode raft;
+  private final Proposer<C, R> proposer;
+  private final Listeners<M, C, R> listeners;
+  private final Loops.@Nullable Loop timers;
   private final AtomicBoolean closed = new AtomicBoolean();
 
   private TypedNode(MachineType<M, C, R> type, NodeOptions options) throws IOException {
-    this.type = type;
     var started = new CompletableFuture<RaftNode>();
     replica =
         new Replica<>(
             type,
-            (index, state, outcome) -> {
+            (step, state, outcome) -> {
               // Once the bug is fixed, a replay would apply a command that was reported as failed.
               if (outcome instanceof Outcome.Failed) {
                 started.thenAccept(RaftNode::takeSnapshot);
@@ -71,6 +93,13 @@ public final class TypedNode<M extends TypedMachine<C, R>, C, R> implements Auto
       }
     }
     started.complete(raft);
+    Duration timeout = options.raft().limits().proposalTimeout();
+    proposer =
+        new Proposer<>(type, raft, world.world().clock(), options.ids(), () -> upgraded(timeout));
+    timers = type.isTimed() ? TimerLoop.start(world.world().loops(), replica, proposer) : null;
+    listeners = new Listeners<>(type, replica);
+    raft.onRoleChange(view -> listeners.leads(view.role() == Role.LEADER));
+    raft.stopped().whenComplete((ignored, failure) -> listeners.leads(false));
     membership
         .stopped()
         .whenComplete((ignored, failure) -> {
@@ -78,6 +107,30 @@ public final class TypedNode<M extends TypedMachine<C, R>, C, R> implements Auto
             raft.fail(failure);
           }
         });
+  }
+
+  /** Waits until no member is known to run a release that would stop at an entry with a time. */
+  private CompletableFuture<?> upgraded(Duration timeout) {
+    if (oldMembers(membership.list()).isEmpty()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    return membership
+        .await(list -> oldMembers(list).isEmpty())
+        .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+        .exceptionally(failure -> {
+          throw new RaftException(
+              RaftException.Reason.NO_LEADER,
+              "commands with an ID or a time need Trimaran 0.7.0 or later on every member; upgrade"
+                  + " and start "
+                  + oldMembers(membership.list()));
+        });
+  }
+
+  private static List<String> oldMembers(MemberList list) {
+    return list.active().stream()
+        .filter(member -> member.hasStarted() && member.release() < RELEASE_WITH_TIME)
+        .map(ClusterMember::label)
+        .toList();
   }
 
   /**
@@ -104,11 +157,43 @@ public final class TypedNode<M extends TypedMachine<C, R>, C, R> implements Auto
    */
   public R execute(C command) {
     checkUsable();
-    return switch ((Outcome) await(raft.propose(type.encodeCommand(command)))) {
-      case Outcome.Returned returned -> type.results().decode(returned.result());
-      case Outcome.Failed failed ->
-          throw new CommandFailedException(failed.description(), failed.cause());
-    };
+    return proposer.result(await(proposer.propose(null, command)));
+  }
+
+  /**
+   * Executes a command that is safe to repeat. If any node has executed a command with this ID
+   * {@linkplain NodeOptions#withIdRetention recently}, this method returns that command's result or
+   * throws its {@link CommandFailedException}, and the state does not change. The other exceptions
+   * are those of {@link #execute(Object)}.
+   *
+   * @param id identifies the command among those of all clients, such as a random UUID
+   * @throws IllegalArgumentException if a different command has used the ID
+   * @throws RaftException with the reason {@code OVERLOADED} if the memory for IDs is full
+   */
+  public R execute(String id, C command) {
+    checkUsable();
+    return proposer.result(await(proposer.propose(requireNonNull(id, "id"), command)));
+  }
+
+  /**
+   * Like {@link #execute(Object)}, but returns at once. The future completes on a virtual thread,
+   * so its callbacks may block. Commands that are in flight together may be applied in any order,
+   * and canceling the future does not cancel the command.
+   */
+  public CompletableFuture<R> executeAsync(C command) {
+    checkUsable();
+    return resultOf(proposer.propose(null, command));
+  }
+
+  /** Like {@link #execute(String, Object)}, but returns at once, as {@link #executeAsync} does. */
+  public CompletableFuture<R> executeAsync(String id, C command) {
+    checkUsable();
+    return resultOf(proposer.propose(requireNonNull(id, "id"), command));
+  }
+
+  private CompletableFuture<R> resultOf(CompletableFuture<StateMachine.Result> outcome) {
+    return outcome.handleAsync(
+        (unused, failure) -> proposer.result(await(outcome)), Thread::startVirtualThread);
   }
 
   /**
@@ -124,6 +209,40 @@ public final class TypedNode<M extends TypedMachine<C, R>, C, R> implements Auto
     checkUsable();
     await(raft.readIndex());
     return replica.query(query);
+  }
+
+  /**
+   * Like {@link #query}, but reads this node's state as it is, even without a majority. The state
+   * includes the commands that have completed on this node, and may lack any others. After a
+   * restart, it may be older than before until the node has found a leader.
+   */
+  public <T extends @Nullable Object> T queryLocal(Function<? super M, T> query) {
+    checkUsable();
+    return replica.query(query);
+  }
+
+  /**
+   * Adds a listener for the changes of this node's state, in their order. The listener has its own
+   * thread, may block, and may call this node. An exception from it is logged. If it falls more
+   * than 8 MiB of commands and results behind, it receives a {@link Change.Gap} instead of the
+   * rest.
+   *
+   * <p>Listeners on every node receive every command, and a restarted node applies recent commands
+   * again. An effect outside the state must therefore be safe to repeat.
+   */
+  public Subscription onChange(Consumer<? super Change<M, C, R>> listener) {
+    checkUsable();
+    return listeners.onChange(requireNonNull(listener, "listener"));
+  }
+
+  /**
+   * Adds a listener that learns whether this node is the leader: at once, after each change, and
+   * when a leader stops. It runs as a listener of {@link #onChange} does. A former leader may learn
+   * late that it has been replaced, so two nodes can consider themselves the leader at a time.
+   */
+  public Subscription onLeadership(Consumer<? super Boolean> listener) {
+    checkUsable();
+    return listeners.onLeadership(requireNonNull(listener, "listener"));
   }
 
   /** Returns the interface that lists, adds and removes the cluster's members. */
@@ -150,6 +269,9 @@ public final class TypedNode<M extends TypedMachine<C, R>, C, R> implements Auto
       return;
     }
     boolean interrupted = Thread.interrupted();
+    if (timers != null) {
+      timers.stop();
+    }
     try (world;
         groups) {
       if (!raft.stopped().isDone()) {
@@ -159,6 +281,7 @@ public final class TypedNode<M extends TypedMachine<C, R>, C, R> implements Auto
       interrupted |= e instanceof InterruptedException;
       LOG.warn("closed without a snapshot, so the next start replays the log: {}", e.toString());
     } finally {
+      listeners.close();
       if (interrupted) {
         Thread.currentThread().interrupt();
       }

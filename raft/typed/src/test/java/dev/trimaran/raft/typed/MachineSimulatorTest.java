@@ -6,9 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.trimaran.raft.typed.Bank.Deposit;
 import dev.trimaran.raft.typed.Bank.Withdraw;
 import dev.trimaran.simulation.Simulation;
+import dev.trimaran.testsupport.Seeds;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -98,6 +102,40 @@ class MachineSimulatorTest {
         .hasMessageContainingAll(text, "-Dsim.seed=1");
   }
 
+  /** Its timer is due after a day, and stays. */
+  static final class KeepsItsTimer implements TimedMachine<Integer, Long> {
+    Optional<Instant> due = Optional.empty();
+
+    @Override
+    public Long apply(Integer n, Instant now) {
+      due = due.or(() -> Optional.of(now.plus(Duration.ofDays(1))));
+      return 0L;
+    }
+
+    @Override
+    public Optional<Timer<Integer>> nextTimer() {
+      return due.map(time -> new Timer<>(time, 0));
+    }
+  }
+
+  @Test
+  void findsATimerThatItsCommandDoesNotRemove() {
+    finds(KeepsItsTimer.class, "let the command remove its timer");
+  }
+
+  @Test
+  void passesAMachineWithTimers() {
+    MachineSimulator.check(
+        Seats.class,
+        random ->
+            random.nextInt(20) == 0
+                ? new Seats.Confirm("s" + random.nextInt(30), "ann")
+                : new Seats.Reserve("s" + random.nextInt(30), "ann"),
+        seats -> assertThat(seats.customers).hasSizeLessThanOrEqualTo(30),
+        Seeds.first(),
+        2);
+  }
+
   @Test
   void findsNondeterminism() {
     finds(ReadsTheClock.class, "is not deterministic; look for");
@@ -130,7 +168,7 @@ class MachineSimulatorTest {
     var scenario =
         new Scenario<>(
             type, Stream.generate(() -> type.encodeCommand(1)).limit(200).toList(), state -> {});
-    assertThatThrownBy(() -> scenario.runInCluster(new Simulation(1)))
+    assertThatThrownBy(() -> new ClusterScenario<>(scenario, new Simulation(1)).run())
         .hasMessageContaining("Two nodes differ");
   }
 }

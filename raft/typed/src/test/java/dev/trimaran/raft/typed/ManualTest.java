@@ -28,10 +28,17 @@ class ManualTest {
       code.append(
           Files.readString(Path.of("src/test/java/dev/trimaran/raft/typed", name + ".java")));
     }
+    Path example =
+        Path.of("../../examples/reservations/src/main/java/dev/trimaran/examples/reservations");
+    String seats = Files.readString(example.resolve("Seats.java"));
+    assertThat(Path.of("src/test/java/dev/trimaran/raft/typed/Seats.java"))
+        .content()
+        .endsWith(seats.substring(seats.indexOf("/**")));
+    code.append(seats).append(Files.readString(example.resolve("BoxOffice.java")));
     String page = Files.readString(Path.of("../../docs/raft/library.md"));
     String typedPart = page.substring(0, page.indexOf("## Use TLS between nodes"));
     assertThat(Pattern.compile("(?s)```java\n(.*?)```").matcher(typedPart).results())
-        .hasSize(3)
+        .hasSize(6)
         .allSatisfy(block -> assertThat(code).containsIgnoringWhitespaces(block.group(1)));
   }
 }

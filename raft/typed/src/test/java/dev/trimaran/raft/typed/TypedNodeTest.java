@@ -18,11 +18,14 @@ import dev.trimaran.raft.typed.Bank.Withdraw;
 import dev.trimaran.testsupport.Await;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -89,6 +92,60 @@ class TypedNodeTest {
         assertThat(words).containsExactly("a", "b");
       }
     }
+  }
+
+  @Test
+  void aCommandWithAnIdTakesEffectOnceOnAnyNode() throws IOException {
+    try (var first = TypedNode.start(Words.class, options(1, 3));
+        var second = TypedNode.start(Words.class, options(2, 3))) {
+      assertThat(first.executeAsync("id", "a").join()).containsExactly("a");
+      assertThat(second.execute("id", "a")).containsExactly("a");
+      assertThatThrownBy(() -> second.execute("id", "b")).hasMessageContaining("another command");
+      assertThatThrownBy(() -> second.execute("", "b")).hasMessageContaining("ID is empty");
+      for (var node : List.of(first, second)) {
+        assertThatThrownBy(node.executeAsync("bad", "throw")::join)
+            .hasCauseInstanceOf(CommandFailedException.class);
+      }
+      first.executeAsync("b").thenApply(unused -> second.execute("c")).join();
+      first.close();
+      List<String> words = second.queryLocal(state -> state.words);
+      assertThat(words).containsExactly("a", "b", "c");
+    }
+  }
+
+  @Test
+  void rejectsANewIdWhileRecentIdsFillTheirMemory() throws IOException {
+    NodeOptions options = options(1, 1).withIdRetention(Duration.ofDays(1), 1);
+    try (var node = TypedNode.start(Words.class, options.withTimeout(Await.TIMEOUT))) {
+      node.execute("first", "a");
+      assertThatThrownBy(() -> node.execute("second", "b"))
+          .hasMessageContaining("withIdRetention")
+          .isInstanceOfSatisfying(RaftException.class, e -> assertThat(e.definite()).isTrue());
+    }
+  }
+
+  @Test
+  void aListenerCannotBlockOrBreakTheNode() throws IOException {
+    var release = new CompletableFuture<Void>();
+    var changes = new CopyOnWriteArrayList<Change<Words, String, List<String>>>();
+    var leadership = new CopyOnWriteArrayList<Boolean>();
+    try (var node = TypedNode.start(Words.class, options(1, 1))) {
+      node.execute("a");
+      node.onLeadership(leadership::add);
+      node.onChange(change -> {
+        changes.add(change);
+        release.join();
+        throw new AssertionError("planted");
+      });
+      Await.until("the listener receives the state", () -> !changes.isEmpty());
+      node.execute("b");
+      node.execute("c");
+      release.complete(null);
+    }
+    Await.until("the listeners have finished", () -> changes.size() == 3 && leadership.size() >= 2);
+    assertThat(((Change.Gap<Words, ?, ?>) changes.getFirst()).state().words).containsExactly("a");
+    assertThat(changes.subList(1, 3)).extracting("command").containsExactly("b", "c");
+    Await.asserted(() -> assertThat(leadership).endsWith(true, false));
   }
 
   /** An earlier version of {@link Bank}, without withdrawals. */

@@ -137,7 +137,10 @@ final class ClusterSimulationTest {
       } catch (AssertionError found) {
         assertThat(found.getMessage())
             .containsAnyOf(
-                "replicas at the same version", "no replica fails", "an acknowledged write lasts");
+                "replicas at the same version",
+                "no replica fails",
+                "an acknowledged write lasts",
+                "a write has one place");
         SeededRun.run(new Simulation(seed), Set.of()); // The bug must be the cause.
         return;
       }

@@ -153,7 +153,7 @@ final class ReplicationFactorTest {
     cluster.start(primary, 0);
     scenario.run(10_000);
     if (stored == 1) {
-      assertThat(cluster.running).doesNotContainKey(primary);
+      assertThat(cluster.warnings()).anyMatch(line -> line.contains("the cache is stopping"));
       assertThat(disk.paths()).containsExactlyElementsOf(files);
     } else {
       assertReplicas(cluster, 2);

@@ -75,7 +75,7 @@ final class ReplicationMemoryTest {
     assertThat(backlogBytes(primary)).isBetween(4L * MIB, 8L * MIB);
     assertThat(pool(primary).usedBytes() - backlogBytes(primary)).isBetween(-MIB / 2L, MIB / 2L);
     cluster.cache(primary).memory.pool(Purpose.KV_CALLS).add(14L * MIB);
-    story.run(100);
+    story.run(cluster.shape.rules().heartbeatMs()); // An idle node ticks once per heartbeat.
     assertThat(backlogBytes(primary)).isLessThanOrEqualTo(MIB);
   }
 

@@ -1,0 +1,80 @@
+package dev.trimaran.raft.typed;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.trimaran.base.Checks;
+import dev.trimaran.base.codec.Digests;
+import dev.trimaran.base.port.Clock;
+import dev.trimaran.raft.node.RaftException;
+import dev.trimaran.raft.node.RaftNode;
+import dev.trimaran.raft.node.StateMachine;
+import java.nio.ByteBuffer;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns commands into log entries, and outcomes into results.
+ *
+ * @param upgraded returns a future that completes once all members can read entries with a time
+ */
+record Proposer<C, R>(
+    MachineType<?, C, R> type,
+    RaftNode raft,
+    Clock clock,
+    KnownIds.Limits limits,
+    Supplier<CompletableFuture<?>> upgraded) {
+
+  CompletableFuture<StateMachine.Result> propose(@Nullable String id, C command) {
+    byte[] encoded = type.encodeCommand(command);
+    return propose(
+        new LogEntry(now(), type.isTimed(), id == null ? null : id(id, command), encoded));
+  }
+
+  /** Appends the time, which fires the timers that are due. */
+  CompletableFuture<StateMachine.Result> tick() {
+    return propose(LogEntry.tick(now()));
+  }
+
+  /** The time 0 stands for none. */
+  long now() {
+    return Math.max(1, clock.currentTimeMillis());
+  }
+
+  private CompletableFuture<StateMachine.Result> propose(LogEntry entry) {
+    byte[] bytes = entry.encode();
+    return entry.hasTime()
+        ? upgraded.get().thenCompose(unused -> raft.propose(bytes))
+        : raft.propose(bytes);
+  }
+
+  private LogEntry.Id id(String id, C command) {
+    Checks.argument(!id.isEmpty(), "the ID is empty; give each command its own, such as a UUID");
+    ByteBuffer digest = digest(id);
+    long commandHash = digest(type.commands().canonicalText(command)).getLong();
+    return new LogEntry.Id(new UUID(digest.getLong(), digest.getLong()), commandHash, limits);
+  }
+
+  private static ByteBuffer digest(String text) {
+    return ByteBuffer.wrap(Digests.sha256().digest(text.getBytes(UTF_8)));
+  }
+
+  /** Returns the result of a command, or throws the reason why it had no effect. */
+  R result(StateMachine.Result outcome) {
+    return switch ((Outcome) outcome) {
+      case Outcome.Returned returned -> type.results().decode(returned.result());
+      case Outcome.Failed failed ->
+          throw new CommandFailedException(failed.description(), failed.cause());
+      case Outcome.Rejected.OTHER_COMMAND ->
+          throw new IllegalArgumentException(
+              "the command had no effect, because another command has used its ID; repeat a command"
+                  + " unchanged, and give a new command a new ID");
+      case Outcome.Rejected.TOO_MANY_IDS ->
+          throw new RaftException(
+              RaftException.Reason.OVERLOADED,
+              "the command had no effect, because recent IDs and their results fill the %s bytes for them; retry later, or see NodeOptions.withIdRetention"
+                  .formatted(limits.maxBytes()));
+    };
+  }
+}
