@@ -8,6 +8,7 @@ import dev.trimaran.raft.typed.NodeOptions;
 import dev.trimaran.raft.typed.TypedNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -23,8 +24,10 @@ public final class BoxOffice {
     Path data = Files.createTempDirectory(Files.createDirectories(Path.of("target")), "seats");
     List<TypedNode<Seats, Command, Boolean>> nodes = new ArrayList<>();
     for (int id = 1; id <= 3; id++) {
-      nodes.add(TypedNode.start(Seats.class, NodeOptions.of(id, founders, data.resolve("n" + id))));
+      var options = NodeOptions.of(id, founders, data.resolve("n" + id));
+      nodes.add(TypedNode.start(Seats.class, options.withTimeout(Duration.ofSeconds(20))));
     }
+    nodes.getFirst().query(seats -> true); // Waits for the first election.
     var expired = new CountDownLatch(1);
     nodes
         .getLast()
