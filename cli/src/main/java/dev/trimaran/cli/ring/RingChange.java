@@ -239,7 +239,7 @@ abstract sealed class RingChange extends ConsoleCommand {
         RingReply plan = connection.connect().ring(List.of("PLAN", "REPLICATION-FACTOR", text));
         var table = new ByteArrayOutputStream();
         RingQuery.Plan.print(new PrintStream(table, true, UTF_8), plan);
-        table.toString(UTF_8).lines().forEach(output()::progress);
+        table.toString(UTF_8).lines().forEach(output()::note);
         connection.connect().ring(List.of("REPLICATION-FACTOR", text));
       }
       if (!noWait) {

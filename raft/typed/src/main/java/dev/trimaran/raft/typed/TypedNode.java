@@ -228,7 +228,8 @@ public final class TypedNode<M extends TypedMachine<C, R>, C, R> implements Auto
    * rest.
    *
    * <p>Listeners on every node receive every command, and a restarted node applies recent commands
-   * again. An effect outside the state must therefore be safe to repeat.
+   * again. An effect outside the state must therefore be safe to repeat. After {@link #close}, a
+   * listener still receives the changes that are queued for it, unless you close its subscription.
    */
   public Subscription onChange(Consumer<? super Change<M, C, R>> listener) {
     checkUsable();
