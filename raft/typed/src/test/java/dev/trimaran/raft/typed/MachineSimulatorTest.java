@@ -124,6 +124,7 @@ class MachineSimulatorTest {
   }
 
   @Test
+  @Tag("seeded")
   void passesAMachineWithTimers() {
     MachineSimulator.check(
         Seats.class,
