@@ -56,8 +56,11 @@
   </modules>
 
   <properties>
-    <!-- The libraries and the server run on Java 21. The modules of the trimaran command override this. -->
+    <!-- Everything runs on Java 21, except for the benchmarks, the build rules and the directories java25. -->
     <maven.compiler.release>21</maven.compiler.release>
+    <without.jdk25>false</without.jdk25>
+    <java25.phase>compile</java25.phase>
+    <java25.test.phase>test-compile</java25.test.phase>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-01T00:00:00Z</project.build.outputTimestamp>
     <!-- By default, only the quick tests run: classes named *Test that have none of the excluded tags.
@@ -193,7 +196,13 @@
         <artifactId>japicmp</artifactId>
         <version>0.27.0</version>
       </dependency>
-      <!-- Native Lua 5.1 libraries for cache scripts. LuaJava's bridge to Java is not used. -->
+      <!-- Reads learners' class files, which the JDK can do only since Java 24 -->
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm</artifactId>
+        <version>9.11.1</version>
+      </dependency>
+      <!-- Native Lua 5.1 libraries for cache scripts. LuaJava's bridge to Java is not used. The DLLs must have a symbol table. -->
       <dependency>
         <groupId>party.iroiro.luajava</groupId>
         <artifactId>lua51-platform</artifactId>
@@ -832,14 +841,23 @@
         </plugins>
       </build>
     </profile>
-    <!-- If Maven runs on a JDK older than 25, finds a JDK 25 and forks its javac. The libraries do not need one. -->
+    <!-- JDK 21 omits the parts that need Java 25. -->
+    <profile>
+      <id>without-jdk-25</id>
+      <activation>
+        <jdk>[21,25)</jdk>
+      </activation>
+      <properties>
+        <without.jdk25>true</without.jdk25>
+        <java25.phase>none</java25.phase>
+        <java25.test.phase>none</java25.test.phase>
+      </properties>
+    </profile>
+    <!-- If Maven runs on a JDK older than 21, finds a JDK 25 and forks its javac. -->
     <profile>
       <id>maven-on-older-jdk</id>
       <activation>
-        <jdk>(,25)</jdk>
-        <property>
-          <name>!libraries</name>
-        </property>
+        <jdk>(,21)</jdk>
       </activation>
       <build>
         <plugins>

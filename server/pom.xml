@@ -252,6 +252,7 @@
         <executions>
           <execution>
             <id>java-25</id>
+            <phase>${java25.test.phase}</phase>
             <goals>
               <goal>testCompile</goal>
             </goals>

@@ -69,6 +69,7 @@
         <executions>
           <execution>
             <id>java-25</id>
+            <phase>${java25.phase}</phase>
             <goals>
               <goal>compile</goal>
             </goals>
@@ -97,31 +98,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- "./build libraries" also works without JDK 25. The jar then has only the classes for Java 21. -->
-    <profile>
-      <id>libraries-on-older-jdk</id>
-      <activation>
-        <jdk>(,25)</jdk>
-        <property>
-          <name>libraries</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>java-25</id>
-                <phase>none</phase>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

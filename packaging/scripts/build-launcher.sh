@@ -1,4 +1,4 @@
-# Sourced by ./trimaran when a source is newer than the build. build_alone creates a new generation of
+# Sourced by ./trimaran when the JDK or a source has changed since the build. build_alone creates a new generation of
 # jars in $out and sets $generation to its name.
 
 build_alone() {
@@ -54,7 +54,7 @@ check_writable() {
     done
     if [ ! -w "$place" ]; then
       if is_built; then
-        fail "a source is newer than the build, and you can't write to $place: run this once as" \
+        fail "a source is newer than the build, or the JDK has changed, and you can't write to $place: run this once as" \
           "the checkout's owner, or set TRIMARAN_NO_BUILD=1 to use the existing build"
       fi
       fail "nothing is built yet, and you can't write to $place: run this once as the checkout's" \
@@ -113,8 +113,9 @@ build() {
     fail "the build failed; the full output is in $out/build.log"
   fi
   collect
+  printf '%s\n' "$jdk_version" >"$new/jdk"
   . "$root/packaging/scripts/train.sh"
-  train_briefly || true # Everything also runs without the AOT caches.
+  [ "$major" -lt 25 ] || train_briefly || true # Everything also runs without the AOT caches.
   printf '%s\n' "$generation" >"$out/current.$$"
   mv -f "$out/current.$$" "$out/current"
   tidy

@@ -1,4 +1,4 @@
-# Sourced by ./build and ./trimaran. find_jdk prints the home of a JDK 25 or newer. It reads the
+# Sourced by ./build and ./trimaran. find_jdk prints the home of a JDK 25 or newer, or else of a JDK 21. It reads the
 # JDK's `release` file and starts no JVM, so it costs a few milliseconds. Only a shim on the PATH has to
 # be run.
 #
@@ -7,16 +7,19 @@
 
 # The program that must exist in the bin directory. A runtime-only installation has no compiler.
 jdk_program=javac
-# The oldest acceptable version. The libraries alone can also be built with JDK 21.
-min_jdk=25
+# The preferred and the oldest acceptable version.
+preferred_jdk=25
+min_jdk=21
 
-jdk_major() {
+# read_version HOME: sets $jdk_version to the JDK's full version, and $major to its first number.
+read_version() {
   [ -f "$1/release" ] && [ -x "$1/bin/$jdk_program" ] || return 1
   while IFS= read -r line; do
     case $line in
-      JAVA_VERSION=\"*)
-        line=${line#JAVA_VERSION=\"}
-        printf '%s' "${line%%[!0-9]*}"
+      JAVA_VERSION=\"[0-9]*)
+        jdk_version=${line#JAVA_VERSION=\"}
+        jdk_version=${jdk_version%%\"*}
+        major=${jdk_version%%[!0-9]*}
         return 0
         ;;
     esac
@@ -24,9 +27,11 @@ jdk_major() {
   return 1
 }
 
-is_new_enough() {
-  major=$(jdk_major "$1") || return 1
-  [ -n "$major" ] && [ "$major" -ge $min_jdk ]
+# Succeeds for a preferred JDK, and records the first of the other acceptable JDKs in $fallback.
+is_preferred() {
+  read_version "$1" && [ "$major" -ge $min_jdk ] || return 1
+  fallback=${fallback:-$1}
+  [ "$major" -ge $preferred_jdk ]
 }
 
 jdk_roots() {
@@ -57,18 +62,23 @@ shim_home() {
 
 find_jdk() {
   # An archive may include its own runtime.
-  for home in "${TRIMARAN_JAVA_HOME:-}" "${packaged:+$root/runtime}" "${JAVA_HOME:-}"; do
-    if [ -n "$home" ] && is_new_enough "$home"; then
+  for home in "${TRIMARAN_JAVA_HOME:-}" "${packaged:+$root/runtime}"; do
+    if [ -n "$home" ] && read_version "$home" && [ "$major" -ge $min_jdk ]; then
       printf '%s\n' "$home"
       return 0
     fi
   done
+  fallback=
+  if [ -n "${JAVA_HOME:-}" ] && is_preferred "$JAVA_HOME"; then
+    printf '%s\n' "$JAVA_HOME"
+    return 0
+  fi
   on_path=$(command -v "$jdk_program" 2>/dev/null || true)
   if [ -n "$on_path" ]; then
     on_path=$(readlink -f "$on_path" 2>/dev/null || printf '%s' "$on_path")
     home=${on_path%"/bin/$jdk_program"}
     [ -f "$home/release" ] || home=$(shim_home) || home=
-    if [ -n "$home" ] && is_new_enough "$home"; then
+    if [ -n "$home" ] && is_preferred "$home"; then
       printf '%s\n' "$home"
       return 0
     fi
@@ -78,24 +88,29 @@ find_jdk() {
   for jdk_root in $(jdk_roots); do
     IFS=$saved_ifs
     for home in "$jdk_root"/* "$jdk_root"/*/Contents/Home; do
-      if is_new_enough "$home"; then
+      if is_preferred "$home"; then
         printf '%s\n' "$home"
         return 0
       fi
     done
   done
   IFS=$saved_ifs
+  if [ -n "$fallback" ]; then
+    printf '%s\n' "$fallback"
+    return 0
+  fi
   echo "trimaran: no JDK $min_jdk or newer was found: install one, for example from https://adoptium.net, or" \
-    "export TRIMARAN_JAVA_HOME=/path/to/jdk-$min_jdk" >&2
+    "export TRIMARAN_JAVA_HOME=/path/to/jdk" >&2
   return 1
 }
 
 # The JVM reads arguments and paths in the encoding of the locale. The C locale, and any locale
 # that is not installed, supports only ASCII.
 allow_accents() {
-  if [ "$(locale charmap 2>/dev/null)" = ANSI_X3.4-1968 ]; then
-    export LC_ALL=C.UTF-8
-  fi
+  # A small image has no locale command, and probably no locale but C.UTF-8.
+  case $(locale charmap 2>/dev/null) in
+    ANSI_X3.4-1968 | '') export LC_ALL=C.UTF-8 ;;
+  esac
 }
 
 need_maven() {

@@ -7,7 +7,7 @@ modules=$modules,jdk.httpserver,jdk.jcmd,jdk.jfr,jdk.management,jdk.net,jdk.unsu
 package_usage() {
   cat <<'END'
 Usage: trimaran package [--runtime | --image] [--no-aot] [DIRECTORY]
-Creates a distribution archive, which needs only Java 25, and its SHA-256 checksum.
+Creates a distribution archive, which needs only Java 21 or newer, and its SHA-256 checksum.
       [DIRECTORY]   Output directory (default: target).
       --runtime     Include a Java runtime for this machine's operating system and architecture.
                     That runtime is used unless TRIMARAN_JAVA_HOME is set.
@@ -37,6 +37,10 @@ package() {
     esac
   done
   [ "$form" != image ] || [ "$(uname -s)" = Linux ] || fail "an image can be built only on Linux, because it includes this machine's C library"
+  if [ "${major:-25}" -lt 25 ]; then
+    echo "trimaran: without JDK 25, the archive has neither AOT caches nor benchmarks" >&2
+    aot=
+  fi
   target=${target:-$root/target}
   mkdir -p "$target" || exit 1
   version=$(sed -n 's#.*/trimaran-cli-\(.*\)\.jar$#\1#p' "$out/$generation/jars")
@@ -65,7 +69,8 @@ package() {
 }
 
 fill() {
-  cp "$root/trimaran" "$1/bin/"
+  cp "$root/trimaran" "$root/trimaran.cmd" "$1/bin/"
+  cp -r "$root/packaging/scripts/jvm" "$1/lib/"
   cp "$root/packaging/scripts/find-jdk.sh" "$root/packaging/scripts/train.sh" "$1/lib/"
   cp -r "$root/LICENSE" "$root/CHANGELOG.md" "$root/docs" "$root/packaging/distribution/README.txt" "$1/"
   cp -r "$root/packaging/distribution/licenses" "$1/licenses"
@@ -94,7 +99,7 @@ has_licence() {
 }
 
 add_runtime() {
-  [ -x "$jdk/bin/jlink" ] || fail "$jdk has no jlink: export TRIMARAN_JAVA_HOME=/path/to/a/full/jdk-25"
+  [ -x "$jdk/bin/jlink" ] || fail "$jdk has no jlink: export TRIMARAN_JAVA_HOME=/path/to/a/full/jdk"
   "$jdk/bin/jlink" -J-XX:TieredStopAtLevel=1 --add-modules "$modules" --strip-java-debug-attributes \
     --no-header-files --no-man-pages --output "$1/runtime" >"$stage/jlink.log" 2>&1 ||
     fail "jlink failed: $(cat "$stage/jlink.log")"
@@ -119,8 +124,9 @@ set_timestamps() {
 # Equal files give an equal archive: names are sorted, and all files have the same timestamp and owner.
 pack() (
   case $(tar --version) in
-    *GNU*) owner="--owner=$2 --group=0" ;;
-    *) owner="--uid $2 --gid 0" ;;
+    *GNU*) owner="--format=ustar --owner=$2 --group=0" ;;
+    *busybox*) owner= ;; # It cannot set the owner.
+    *) owner="--format=ustar --uid $2 --gid 0" ;;
   esac
   how=$3
   archive=$4
@@ -129,7 +135,7 @@ pack() (
   set_timestamps "$@"
   find "$@" | LC_ALL=C sort >"$stage/files"
   # shellcheck disable=SC2086 # flags are words
-  tar --format=ustar --numeric-owner $owner --no-recursion "$how" "$archive" -T "$stage/files"
+  tar --numeric-owner $owner --no-recursion "$how" "$archive" -T "$stage/files"
 )
 
 checksum() {

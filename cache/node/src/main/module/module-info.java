@@ -12,6 +12,7 @@ open module dev.trimaran.cache.node {
   requires io.netty.transport.classes.epoll;
   requires io.netty.transport.classes.io_uring;
   requires jdk.management;
+  requires jdk.net;
   requires org.slf4j;
 
   exports dev.trimaran.cache.node;

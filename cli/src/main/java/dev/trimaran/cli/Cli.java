@@ -96,7 +96,7 @@ final class Cli {
     }
     CommandLine command =
         configure(command(RootCommand::new, subcommands, Set.copyOf(Arrays.asList(args))));
-    command.setExecutionExceptionHandler((failure, failed, _) -> {
+    command.setExecutionExceptionHandler((failure, failed, unused) -> {
       if (failure instanceof InterruptedException) {
         Thread.currentThread().interrupt();
         return ExitCode.INTERRUPTED.number();
@@ -108,7 +108,7 @@ final class Cli {
       output.error(error);
       return ExitCode.of(error).number();
     });
-    command.setParameterExceptionHandler((failure, _) -> {
+    command.setParameterExceptionHandler((failure, unused) -> {
       output.error(usage(failure, List.of(args)));
       return ExitCode.USAGE.number();
     });
@@ -163,7 +163,7 @@ final class Cli {
     command.addFirst(System.getProperty("trimaran.launcher", ""));
     try {
       return new ProcessBuilder(command).inheritIO().start().onExit().join().exitValue();
-    } catch (IOException _) {
+    } catch (IOException ignored) {
       throw launchError;
     }
   }

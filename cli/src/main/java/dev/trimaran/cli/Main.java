@@ -10,20 +10,20 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
-import java.lang.foreign.ValueLayout;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Properties;
+import java.util.function.IntConsumer;
 
 /** Entry point of the {@code trimaran} command. */
 public final class Main {
 
   private Main() {}
 
-  public static void main(String[] args) {
+  public static void main(String[] args) throws InterruptedException {
+    // Windows has no shell that could wait before it ends a fault.
+    Thread.sleep(1000L * Long.getLong("trimaran.delay-seconds", 0));
     int exit = run(args);
     // Prefer Runtime.halt to System.exit, which loads a logger and therefore takes longer than a
     // typical request. However, halt skips shutdown hooks. Debugging tools and the databases that
@@ -31,27 +31,30 @@ public final class Main {
     if (System.getenv("TRIMARAN_DEBUG") != null || List.of(args).contains("proj")) {
       System.exit(exit);
     }
-    if (args.length > 0 && args[0].equals("up") && Main.class.getModule().isNativeAccessEnabled()) {
+    if (args.length > 0 && args[0].equals("up")) {
       exitImmediately(exit);
     }
     Runtime.getRuntime().halt(exit);
   }
 
-  /**
-   * Calls the C library's {@code _exit}, and returns only if that is impossible. The JVM's own exit
-   * waits 300 ms for threads in native code, and the JDK has such a thread for each child process.
-   */
-  @SuppressWarnings("restricted")
+  /** Exits without the JVM's delay, if this build and this JVM support that. */
   private static void exitImmediately(int code) {
     try {
-      Linker linker = Linker.nativeLinker();
-      linker
-          .downcallHandle(
-              linker.defaultLookup().findOrThrow("_exit"),
-              FunctionDescriptor.ofVoid(ValueLayout.JAVA_INT))
-          .invokeExact(code);
-    } catch (Throwable _) {
+      Class<?> exit = Class.forName("dev.trimaran.cli.ImmediateExit");
+      ((IntConsumer) exit.getDeclaredConstructor().newInstance()).accept(code);
+    } catch (ReflectiveOperationException | UnsupportedClassVersionError ignored) {
       // The caller halts the JVM instead.
+    }
+  }
+
+  /** Before Java 22, and again since Java 25, there is a console only in a terminal. */
+  private static boolean isTerminal() {
+    try {
+      return System.console() != null
+          && (Runtime.version().feature() < 22
+              || (boolean) java.io.Console.class.getMethod("isTerminal").invoke(System.console()));
+    } catch (ReflectiveOperationException e) {
+      return false;
     }
   }
 
@@ -61,7 +64,7 @@ public final class Main {
     System.setProperty("picocli.disable.closures", "true");
     PrintStream out = openUtf8Stream(FileDescriptor.out);
     PrintStream err = openUtf8Stream(FileDescriptor.err);
-    boolean terminal = System.console() != null && System.console().isTerminal();
+    boolean terminal = isTerminal();
     Locale.setDefault(Locale.ROOT); // Output and file names must not depend on the user's locale.
     if (System.getenv("TRIMARAN_DEBUG") == null) {
       // Suppress the verbose logging of failed connections by libraries.
@@ -84,7 +87,7 @@ public final class Main {
   private static boolean isOutputAFile() {
     try {
       return new FileOutputStream(FileDescriptor.out).getChannel().position() >= 0;
-    } catch (IOException _) {
+    } catch (IOException ignored) {
       return false; // A pipe has no position.
     }
   }

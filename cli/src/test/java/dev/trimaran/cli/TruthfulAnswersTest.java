@@ -86,7 +86,7 @@ class TruthfulAnswersTest {
         }
         socket.getOutputStream().write(reply.getBytes(ISO_8859_1));
       }
-    } catch (IOException _) {
+    } catch (IOException ignored) {
       // The client has disconnected, or the test has finished.
     }
   }
@@ -110,7 +110,8 @@ class TruthfulAnswersTest {
   void suggestsCheckingThePortWhenAnotherServiceResponds() throws IOException {
     String grpc = serve();
     String http =
-        serveText(_ -> "HTTP/1.1 404 Not Found\r\nContent-Length: 14\r\n\r\n{\"error\":\"no\"}");
+        serveText(
+            unused -> "HTTP/1.1 404 Not Found\r\nContent-Length: 14\r\n\r\n{\"error\":\"no\"}");
     for (String line : List.of("kv put k v", "stream read s")) {
       for (String address : List.of(grpc, http)) {
         Invocation.of(line + " --timeout 30s --endpoints " + address)

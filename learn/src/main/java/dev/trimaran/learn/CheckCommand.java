@@ -77,7 +77,7 @@ final class CheckCommand extends ProjectSubcommand {
             project.sources(), project.output().resolve("classes"), List.of(name))) {
       int exitCode = grade(project, week, steps, Class.forName(name, false, loader));
       return show(project) ? exitCode : 1;
-    } catch (ClassNotFoundException _) {
+    } catch (ClassNotFoundException ignored) {
       throw new LearnException(Project.source(week.exercise()) + " must declare the class " + name);
     }
   }
@@ -144,8 +144,7 @@ final class CheckCommand extends ProjectSubcommand {
       return true;
     }
     Path file = project.output().resolve(failed ? FAILURE_FILE : "run.ndjson");
-    List<String> command =
-        new ArrayList<>(List.of(launcher().toString(), "trace", "open", file.toString()));
+    List<String> command = new ArrayList<>(launch("trace", "open", file.toString()));
     if (failed) {
       command.addAll(List.of("--at", Long.toString(story.micros())));
     } else {

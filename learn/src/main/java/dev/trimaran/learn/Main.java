@@ -6,6 +6,7 @@ import dev.trimaran.learn.project.LearnException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
+import java.util.Arrays;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -50,12 +51,13 @@ public final class Main {
     // keep printing after the verdict.
     System.setOut(new PrintStream(OutputStream.nullOutputStream(), false, UTF_8));
     System.setErr(System.out);
-    System.exit(run(out, err, args));
+    int first = args.length > 0 && args[0].equals("learn") ? 1 : 0; // The launchers pass that word.
+    System.exit(run(out, err, Arrays.copyOfRange(args, first, args.length)));
   }
 
   static int run(PrintWriter out, PrintWriter err, String... args) {
     var line = new CommandLine(new Main()).setOut(out).setErr(err).setExpandAtFiles(false);
-    line.setExecutionExceptionHandler((failure, _, _) -> {
+    line.setExecutionExceptionHandler((failure, unused, unused2) -> {
       boolean expected =
           failure instanceof LearnException || failure instanceof IllegalArgumentException;
       err.println("trimaran learn: " + (expected ? failure.getMessage() : failure));

@@ -1,5 +1,6 @@
 package dev.trimaran.learn;
 
+import dev.trimaran.base.hosting.Launcher;
 import dev.trimaran.learn.grader.Week;
 import dev.trimaran.learn.project.Project;
 import dev.trimaran.learn.week.Course;
@@ -54,11 +55,15 @@ abstract class Subcommand implements Callable<Integer> {
    * Returns the name of the {@code trimaran} command as the user typed it, quoted for the shell.
    */
   static String launcherName() {
-    return quoted(System.getProperty("trimaran.command", "trimaran"));
+    return Launcher.quote(System.getProperty("trimaran.command", "trimaran"));
   }
 
   static Path launcher() {
     return Path.of(System.getProperty("trimaran.launcher", "trimaran"));
+  }
+
+  static List<String> launch(String... words) {
+    return Launcher.command(launcher().toString(), List.of(words));
   }
 
   /**
@@ -69,11 +74,7 @@ abstract class Subcommand implements Callable<Integer> {
     Path full = path.toAbsolutePath().normalize();
     return full.equals(here)
         ? "."
-        : quoted((full.startsWith(here) ? here.relativize(full) : full).toString());
-  }
-
-  private static String quoted(String word) {
-    return word.matches("[\\w./+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+        : Launcher.quote((full.startsWith(here) ? here.relativize(full) : full).toString());
   }
 
   /** Returns the command line that runs a subcommand on this project. */

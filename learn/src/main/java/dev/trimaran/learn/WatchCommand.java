@@ -33,8 +33,7 @@ final class WatchCommand extends ProjectSubcommand {
       if (!now.equals(checked)) {
         checked = now;
         var check =
-            new ProcessBuilder(
-                launcher().toString(), "learn", "check", "--dir", project.root().toString());
+            new ProcessBuilder(launch("learn", "check", "--dir", project.root().toString()));
         check.environment().put("TRIMARAN_NO_BUILD", "1");
         check.inheritIO().start().waitFor();
         print("%n--- Watching %s. Press Ctrl-C to stop. ---", displayPath(project.sources()));
@@ -52,7 +51,7 @@ final class WatchCommand extends ProjectSubcommand {
               .sorted()
               .map(file -> file + " " + file.toFile().lastModified() + " " + file.toFile().length())
               .collect(Collectors.joining("\n"));
-    } catch (UncheckedIOException | NoSuchFileException _) {
+    } catch (UncheckedIOException | NoSuchFileException ignored) {
       return ""; // an editor is replacing a file, and the next poll will see it
     }
   }

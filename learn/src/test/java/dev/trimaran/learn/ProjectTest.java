@@ -10,9 +10,6 @@ import dev.trimaran.learn.project.Compilation;
 import dev.trimaran.learn.project.Project;
 import dev.trimaran.learn.week.Course;
 import java.io.IOException;
-import java.lang.classfile.ClassFile;
-import java.lang.classfile.constantpool.ClassEntry;
-import java.lang.classfile.constantpool.PoolEntry;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +26,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.objectweb.asm.ClassReader;
 
 /** A learner's project is self-contained, has no solutions, and keeps the learner's work. */
 @Tag("slow")
@@ -127,10 +125,14 @@ class ProjectTest {
           continue;
         }
         byte[] bytes = jar.getInputStream(entry).readAllBytes();
-        for (PoolEntry constant : ClassFile.of().parse(bytes).constantPool()) {
-          if (constant instanceof ClassEntry type && type.asInternalName().startsWith("dev/")) {
-            assertThat(jar.getEntry(type.asInternalName() + ".class"))
-                .as("%s, which %s uses", type.asInternalName(), entry)
+        var type = new ClassReader(bytes);
+        for (int item = 1; item < type.getItemCount(); item++) {
+          int offset = type.getItem(item);
+          boolean isClass = offset > 0 && type.readByte(offset - 1) == 7;
+          String used = isClass ? type.readUTF8(offset, new char[type.getMaxStringLength()]) : "";
+          if (used.startsWith("dev/")) {
+            assertThat(jar.getEntry(used + ".class"))
+                .as("%s, which %s uses", used, entry)
                 .isNotNull();
           }
         }

@@ -170,6 +170,7 @@ public final class Main {
       List<String> warnings,
       boolean forceNewCluster,
       PrintStream out) {
+    StopFile.watch();
     ServerTls tls;
     try {
       tls = ServerTls.load(config);

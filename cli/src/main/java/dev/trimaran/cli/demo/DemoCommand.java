@@ -14,6 +14,8 @@ import dev.trimaran.admin.local.directory.ServerFlags;
 import dev.trimaran.admin.local.layout.ClusterDirectory;
 import dev.trimaran.admin.local.layout.Layout;
 import dev.trimaran.admin.model.ProgressListener;
+import dev.trimaran.base.file.Platform;
+import dev.trimaran.base.hosting.Launcher;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
@@ -57,7 +59,9 @@ import picocli.CommandLine.Option;
 public final class DemoCommand implements Callable<Integer> {
 
   private static final String KEY_HELP =
-      "k kill · p pause · c cut the leader · h heal · o open · q quit";
+      Platform.isWindows()
+          ? "k kill · c cut the leader · h heal · o open · q quit, each followed by Enter"
+          : "k kill · p pause · c cut the leader · h heal · o open · q quit";
   private static final String FAULT_SECONDS = "15";
 
   private static final int NODES = 3;
@@ -116,7 +120,7 @@ public final class DemoCommand implements Callable<Integer> {
         console,
         subcommands,
         (directory, options) ->
-            new LocalCluster(directory, ProgressListener.NONE).up(options, _ -> {}));
+            new LocalCluster(directory, ProgressListener.NONE).up(options, unused -> {}));
   }
 
   DemoCommand(Console console, ToIntBiFunction<Console, String[]> subcommands, Starter starter) {
@@ -143,7 +147,7 @@ public final class DemoCommand implements Callable<Integer> {
     try {
       start();
       return run();
-    } catch (InterruptedException _) {
+    } catch (InterruptedException ignored) {
       return ExitCode.INTERRUPTED.number();
     } finally {
       try {
@@ -210,7 +214,7 @@ public final class DemoCommand implements Callable<Integer> {
 
   private void printSummary(double seconds, String leader, List<Integer> taken) {
     Layout.Member first = new ClusterDirectory(cluster).requireLayout().member(1);
-    String command = System.getProperty("trimaran.command", "./trimaran");
+    String command = Launcher.quote(System.getProperty("trimaran.command", "./trimaran"));
 
     printLine(String.format(Locale.ROOT, "✓ 3 nodes up in %.1f s    leader %s", seconds, leader));
     printLine("  Dashboard  " + new ClusterDirectory(cluster).dashboard());
@@ -225,7 +229,7 @@ public final class DemoCommand implements Callable<Integer> {
     if (isSecure) {
       printLine("  Security   every port requires TLS; see certs and passwords in " + cluster);
     }
-    printLine("  Try:  " + command + " fault slow n2 --dir " + cluster);
+    printLine("  Try:  " + command + " fault slow n2 --dir " + Launcher.quote(cluster.toString()));
     printLine("  " + KEY_HELP);
   }
 
@@ -253,19 +257,19 @@ public final class DemoCommand implements Callable<Integer> {
   private void openDashboard() {
     String url = new ClusterDirectory(cluster).dashboard();
     try {
-      new ProcessBuilder(
-              System.getProperty("os.name", "").startsWith("Mac") ? "open" : "xdg-open", url)
+      String opener = System.getProperty("os.name", "").startsWith("Mac") ? "open" : "xdg-open";
+      new ProcessBuilder(Platform.isWindows() ? "explorer" : opener, url)
           .redirectErrorStream(true)
           .redirectOutput(ProcessBuilder.Redirect.DISCARD)
           .start();
-    } catch (IOException _) {
+    } catch (IOException ignored) {
       printLine("open " + url + " in a browser");
     }
   }
 
   private void runSubcommand(Console on, String... words) {
     Stream<String> all = Stream.concat(Stream.of(words), Stream.of("--dir", cluster.toString()));
-    int _ = subcommands.applyAsInt(on, all.toArray(String[]::new));
+    int unused = subcommands.applyAsInt(on, all.toArray(String[]::new));
   }
 
   private synchronized void printLine(String line) {
@@ -294,7 +298,7 @@ public final class DemoCommand implements Callable<Integer> {
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    } catch (InterruptedException _) {
+    } catch (InterruptedException ignored) {
       Thread.currentThread().interrupt();
     }
   }

@@ -37,10 +37,10 @@ final class DemoReadModel implements AutoCloseable {
    */
   private void run(Projector projector) {
     while (stop.availablePermits() == 0) {
-      try (RunningProjection _ = projector.async(SqlProjection.parse(DemoOrders.PROJECTION))) {
+      try (RunningProjection unused = projector.async(SqlProjection.parse(DemoOrders.PROJECTION))) {
         stop.acquireUninterruptibly();
         return;
-      } catch (RuntimeException _) {
+      } catch (RuntimeException ignored) {
         // Either the cluster is slow or unavailable, or the demo is shutting down and has closed
         // the event log.
         LockSupport.parkNanos(RETRY_PAUSE.toNanos());
@@ -52,8 +52,8 @@ final class DemoReadModel implements AutoCloseable {
   public void close() {
     stop.release();
     try {
-      boolean _ = thread.join(STOP_TIMEOUT);
-    } catch (InterruptedException _) {
+      boolean unused = thread.join(STOP_TIMEOUT);
+    } catch (InterruptedException ignored) {
       Thread.currentThread().interrupt();
     }
   }

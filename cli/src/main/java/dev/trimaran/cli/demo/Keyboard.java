@@ -2,6 +2,7 @@ package dev.trimaran.cli.demo;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.base.file.Platform;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -12,7 +13,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Reads single key presses from a terminal without waiting for Enter, or characters from a pipe.
+ * Reads single key presses from a terminal without waiting for Enter, or characters from a pipe. On
+ * Windows, a terminal delivers the keys only after Enter.
  */
 final class Keyboard implements AutoCloseable {
 
@@ -20,7 +22,7 @@ final class Keyboard implements AutoCloseable {
   private final String settings;
 
   Keyboard(InputStream in) throws IOException, InterruptedException {
-    settings = stty("-g");
+    settings = Platform.isWindows() ? "" : stty("-g");
     if (!settings.isEmpty()) {
       stty("-icanon", "-echo", "min", "1");
     }
@@ -32,7 +34,7 @@ final class Keyboard implements AutoCloseable {
       for (int key = in.read(); key >= 0; key = in.read()) {
         keys.add(Character.toLowerCase((char) key));
       }
-    } catch (IOException _) {
+    } catch (IOException ignored) {
       // Without keyboard input, the demo runs until Ctrl-C.
     }
   }
@@ -63,7 +65,7 @@ final class Keyboard implements AutoCloseable {
       if (!settings.isEmpty()) {
         stty(settings);
       }
-    } catch (InterruptedException _) {
+    } catch (InterruptedException ignored) {
       Thread.currentThread().interrupt();
     }
   }

@@ -108,7 +108,7 @@ public final class RunningDemos {
           demos.add(new ClusterDirectory(path));
         }
       }
-    } catch (IOException | RuntimeException _) {
+    } catch (IOException | RuntimeException ignored) {
       return List.of(); // The subcommand reports any problem with the default directory.
     }
     return demos;
@@ -126,7 +126,7 @@ public final class RunningDemos {
     try {
       return Files.getOwner(path, NOFOLLOW_LINKS).getName().equals(System.getProperty("user.name"))
           && new ClusterDirectory(path).isRunning();
-    } catch (IOException | RuntimeException _) {
+    } catch (IOException | RuntimeException ignored) {
       return false; // The demo is starting or exiting, or has left damaged files.
     }
   }

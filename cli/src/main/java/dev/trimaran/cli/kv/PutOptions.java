@@ -75,7 +75,7 @@ final class PutOptions {
   static long leaseId(String text) {
     try {
       return Long.parseUnsignedLong(text, 16);
-    } catch (NumberFormatException _) {
+    } catch (NumberFormatException ignored) {
       throw TrimaranException.usage(
           "'" + text + "' is not a lease ID: lease IDs are hexadecimal", "trimaran kv lease list");
     }

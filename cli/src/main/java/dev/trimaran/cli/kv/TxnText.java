@@ -97,7 +97,7 @@ final class TxnText {
   private static long number(String text) {
     try {
       return Long.parseLong(text);
-    } catch (NumberFormatException _) {
+    } catch (NumberFormatException ignored) {
       throw syntaxError("'" + text + "' is not a number");
     }
   }

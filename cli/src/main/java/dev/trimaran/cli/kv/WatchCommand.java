@@ -73,9 +73,9 @@ public final class WatchCommand extends ConsoleCommand {
             .build();
     BlockingQueue<QueueItem> queue = new LinkedBlockingQueue<>(MAX_QUEUED_RESPONSES);
     try (KvClient client = connection.connect().open();
-        Watch _ = client.watch(request, new QueueingListener(queue))) {
+        Watch unused = client.watch(request, new QueueingListener(queue))) {
       print(queue);
-    } catch (InterruptedException _) {
+    } catch (InterruptedException ignored) {
       Thread.currentThread().interrupt();
     }
   }
@@ -114,7 +114,7 @@ public final class WatchCommand extends ConsoleCommand {
     private void put(QueueItem item) {
       try {
         queue.put(item);
-      } catch (InterruptedException _) {
+      } catch (InterruptedException ignored) {
         Thread.currentThread().interrupt();
       }
     }

@@ -80,7 +80,7 @@ record OtherMembers(int total, List<Member> members) {
       return Endpoints.parse(Service.KV, String.join(",", member.texts("clientURLs")))
           .addresses()
           .getFirst();
-    } catch (TrimaranException _) {
+    } catch (TrimaranException ignored) {
       return "";
     }
   }

@@ -33,9 +33,9 @@ class ResetCommandTest {
     Projection seen =
         Projection.named("seen")
             .schema("CREATE TABLE {seen} (stream TEXT)")
-            .onType("Opened", (_, _) -> {});
+            .onType("Opened", (unused, unused2) -> {});
     Projector.of(new MemoryEventLog(), JsonEvents.of(), new JdbcDatabase(url))
-        .rebuild(seen, 1, _ -> {});
+        .rebuild(seen, 1, unused -> {});
   }
 
   private void reset(String typed, String... arguments) {

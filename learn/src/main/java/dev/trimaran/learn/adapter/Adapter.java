@@ -170,7 +170,7 @@ final class Adapter implements Consensus {
 
   private void dispatch(Input input) {
     switch (input) {
-      case Input.Tick _ -> tick();
+      case Input.Tick ignored -> tick();
       case Input.Received i -> {
         requireSameMembers(i.message());
         onMessage(i.from(), i.message());
@@ -186,9 +186,12 @@ final class Adapter implements Consensus {
       case Input.SnapshotChunkFailed i -> node.catchUp.chunkFailed(i);
       case Input.SnapshotChunkWritten i -> install.written(i);
       case Input.SnapshotInstalled i -> install.installed(i.meta());
-      case Input.EntriesRead _, Input.EntriesUnreadable _, Input.Unreachable _ -> {
-        // The first two inputs occur only with a log that is never compacted, and this adapter does
-        // not support such logs. Unreachable is an optional hint that can be ignored.
+      // These two inputs occur only with a log that is never compacted, which is not supported
+      // here.
+      case Input.EntriesRead ignored -> {}
+      case Input.EntriesUnreadable ignored -> {}
+      case Input.Unreachable ignored -> {
+        // This optional hint can be ignored.
       }
     }
   }
@@ -279,13 +282,13 @@ final class Adapter implements Consensus {
           node.emit(new Effect.ProposalsRefused(m.ids(), m.why(), m.leader()));
       case Message.ReadIndexRequest m -> reads.onReadIndexRequest(from, m.context(), status);
       case Message.ReadIndexResponse m -> reads.onReadIndexResponse(m);
-      case Message.RejoinRequest _ -> {
+      case Message.RejoinRequest ignored -> {
         changes.forget(from);
         if (isLeader() && node.catchUp.rejoin(from, status.term())) {
           raft.onNewEntries();
         }
       }
-      case Message.RejoinResponse _ -> {
+      case Message.RejoinResponse ignored -> {
         // The enclosing server handles this message before it reaches the adapter.
       }
     }

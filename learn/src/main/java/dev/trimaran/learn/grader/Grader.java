@@ -112,7 +112,7 @@ public final class Grader {
     while (true) {
       try {
         return task.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
-      } catch (TimeoutException _) {
+      } catch (TimeoutException ignored) {
         long used = ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.threadId());
         if (attempt.progress() != seen) {
           seen = attempt.progress();
@@ -123,7 +123,7 @@ public final class Grader {
           String detail = "a call does not return" + attempt.place(thread.getStackTrace());
           return failed(attempt, new Violation(CodeRules.ENDS, detail), Story.silent());
         }
-      } catch (OutOfMemoryError _) {
+      } catch (OutOfMemoryError ignored) {
         // Wait for the learner's thread, which will also run out of memory and then free the heap.
         thread.join(POLL_MILLIS);
       }

@@ -49,7 +49,7 @@ public final class OptionalWeeks {
       try {
         Class<?> raft = Class.forName(name, false, type.getClassLoader());
         return new LabConsensus(node -> create(raft, node), parts);
-      } catch (ClassNotFoundException _) {
+      } catch (ClassNotFoundException ignored) {
         // Try the next name.
       }
     }

@@ -72,7 +72,7 @@ final class Javac extends ForwardingJavaFileManager<StandardJavaFileManager> {
     try {
       String text = UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
       return text.startsWith("\uFEFF") ? text.substring(1) : text;
-    } catch (CharacterCodingException _) {
+    } catch (CharacterCodingException ignored) {
       // A wrong guess is harmless: no verdict depends on the accents in a comment or a message.
       return new String(bytes, Charset.forName("windows-1252"));
     }

@@ -30,10 +30,13 @@ final class Narration {
   static boolean isNoteworthy(View before, View after, Input input, List<Effect> effects) {
     boolean routine =
         switch (input) {
-          case Input.Tick _, Input.Persisted _ -> true;
-          case Input.Received(_, Message.AppendRequest request) -> request.entries().isEmpty();
-          case Input.Received(_, Message.VoteResponse _) -> after.role() != Role.CANDIDATE;
-          case Input.Received(_, Message.AppendResponse _) -> true;
+          case Input.Tick ignored -> true;
+          case Input.Persisted ignored -> true;
+          case Input.Received(var unused, Message.AppendRequest request) ->
+              request.entries().isEmpty();
+          case Input.Received(var peer, Message.VoteResponse unused) ->
+              after.role() != Role.CANDIDATE;
+          case Input.Received(var peer, Message.AppendResponse unused) -> true;
           default -> false;
         };
     return !routine
@@ -43,9 +46,9 @@ final class Narration {
 
   private static boolean isNoteworthy(Effect effect) {
     return switch (effect) {
-      case Effect.Send(_, Message.AppendResponse reply) -> !reply.success();
-      case Effect.Send(_, Message message) -> !(message instanceof Message.AppendRequest);
-      case Effect.ReadReady _ -> true;
+      case Effect.Send(var unused, Message.AppendResponse reply) -> !reply.success();
+      case Effect.Send(var unused, Message message) -> !(message instanceof Message.AppendRequest);
+      case Effect.ReadReady ignored -> true;
       default -> false;
     };
   }
@@ -72,7 +75,8 @@ final class Narration {
   static String describeEvent(Input input, List<Effect> effects) {
     boolean startsElection =
         input instanceof Input.Tick
-            && effects.stream().anyMatch(e -> e instanceof Effect.Send(_, Message.VoteRequest _));
+            && effects.stream()
+                .anyMatch(e -> e instanceof Effect.Send(var peer, Message.VoteRequest unused));
     var text = new StringBuilder(startsElection ? "times out" : input(input));
     Map<String, String> receivers = new LinkedHashMap<>();
     for (Effect effect : effects) {
@@ -96,11 +100,11 @@ final class Narration {
 
   private static String input(Input input) {
     return switch (input) {
-      case Input.Received(_, Message.TimeoutNow _) -> "times out";
+      case Input.Received(var peer, Message.TimeoutNow unused) -> "times out";
       case Input.Received(NodeId from, Message m) -> "gets " + message(m) + " from n" + from;
-      case Input.Proposed _ -> "gets a command";
-      case Input.ReadRequested _ -> "gets a read";
-      case Input.Persisted _ -> "has synced its disk";
+      case Input.Proposed ignored -> "gets a command";
+      case Input.ReadRequested ignored -> "gets a read";
+      case Input.Persisted ignored -> "has synced its disk";
       default -> "gets a timer tick";
     };
   }

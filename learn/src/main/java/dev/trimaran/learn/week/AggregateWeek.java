@@ -306,7 +306,7 @@ final class AggregateWeek {
             Stream.generate(() -> new Action(ShowModel.randomCommand(random), random.nextInt(4)))
                 .limit(50)
                 .toList(),
-        (_, plan, story) -> {
+        (unused, plan, story) -> {
           var run = new Run(attempt, story);
           for (Action action : plan) {
             run.handle(action.command());

@@ -218,7 +218,7 @@ final class RebuildWeek {
       sold()
           .forEach(name ->
               requireNonNull(database.tables.get(name))
-                  .replaceAll((_, count) -> count + INJECTED_ERROR));
+                  .replaceAll((unused, count) -> count + INJECTED_ERROR));
       rebuilds++;
       readFirstPage = false;
       halfBuiltAtRebuild = sold().size() > 1;

@@ -259,7 +259,7 @@ final class StoreWeek {
       String view = call + " returned a live view of the store's own list. After the next append";
       try {
         COPIES.expect(view, before, ids(result));
-      } catch (ConcurrentModificationException _) {
+      } catch (ConcurrentModificationException ignored) {
         throw new Violation(
             COPIES, view + ": expected " + before + ", got a ConcurrentModificationException");
       }
@@ -299,7 +299,7 @@ final class StoreWeek {
       boolean acknowledged = false;
       try {
         acknowledged = send(request) instanceof AppendOutcome.Appended;
-      } catch (Outage _) {
+      } catch (Outage ignored) {
         // The client receives no reply, and does not know whether the events were stored.
       }
       boolean swallowed = acknowledged && callsUntilCrash == 0;
@@ -453,7 +453,7 @@ final class StoreWeek {
                         random.nextInt(1000)))
                 .limit(20)
                 .toList(),
-        (_, plan, story) -> {
+        (unused, plan, story) -> {
           var run = new Run(attempt, story);
           for (Action action : plan) {
             act(run, action);

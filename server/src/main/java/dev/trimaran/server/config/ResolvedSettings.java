@@ -34,6 +34,7 @@ public record ResolvedSettings(Dialect dialect, Map<Setting, Value> values, List
           "TRIMARAN_JDK_ROOTS",
           "TRIMARAN_NO_BUILD",
           "TRIMARAN_SHARES_MEMORY",
+          "TRIMARAN_STOP_FILE",
           "TRIMARAN_DEBUG",
           "TRIMARAN_ENDPOINTS",
           "TRIMARAN_CACHE_ENDPOINT",

@@ -1,6 +1,7 @@
 package dev.trimaran.server.dashboard;
 
 import dev.trimaran.base.hosting.Hosting;
+import dev.trimaran.base.hosting.Launcher;
 import dev.trimaran.base.memory.MemoryAccount;
 import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.base.port.LinkFaults;
@@ -165,7 +166,8 @@ public final class Dashboard implements AutoCloseable {
 
   private void addFaults(Map<String, Route> routes, Path cluster) {
     String launcher = System.getProperty("trimaran.launcher", "trimaran");
-    faultWorker = new FaultWorker(List.of(launcher, "fault-worker", cluster.toString()));
+    faultWorker =
+        new FaultWorker(Launcher.command(launcher, List.of("fault-worker", cluster.toString())));
     routes.put("POST /api/fault", new FaultRoute(faultWorker));
   }
 

@@ -2,6 +2,7 @@ package dev.trimaran.server.port;
 
 import dev.trimaran.base.hosting.Hosting;
 import dev.trimaran.cache.node.listener.BusyPolling;
+import dev.trimaran.cache.node.listener.Transport;
 import dev.trimaran.events.node.model.CallThreads;
 import dev.trimaran.io.loop.EventLoopThreads;
 import io.netty.channel.ChannelOption;
@@ -14,13 +15,11 @@ import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import jdk.net.ExtendedSocketOptions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,22 +64,7 @@ public record ClientLoops(
    */
   Map<ChannelOption<Integer>, Integer> keepAlive() {
     boolean epoll = type.equals(EpollServerSocketChannel.class);
-    if (!epoll && ModuleLayer.boot().findModule("jdk.net").isEmpty()) {
-      return Map.of(); // A modular application that runs a test cluster may lack this module.
-    }
-    return Map.of(
-        epoll
-                ? EpollChannelOption.TCP_KEEPIDLE
-                : NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE),
-            30,
-        epoll
-                ? EpollChannelOption.TCP_KEEPINTVL
-                : NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPINTERVAL),
-            30,
-        epoll
-                ? EpollChannelOption.TCP_KEEPCNT
-                : NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPCOUNT),
-            9);
+    return (epoll ? Transport.EPOLL : Transport.NIO).keepAlive(30, 30, 9);
   }
 
   /**

@@ -73,9 +73,12 @@ public final class LocalCluster {
     List<Member> members = cluster.requireLayout().members();
     ProcessFaults.endFaults(cluster, members);
     List<Member> running = members.stream().filter(cluster::isRunning).toList();
-    List<Member> remaining = stop(running, ProcessHandle::destroy, timeout);
+    for (Member member : running) {
+      cluster.process(member).stop();
+    }
+    List<Member> remaining = awaitExit(running, timeout);
     if (force) {
-      remaining = stop(remaining, ProcessHandle::destroyForcibly, KILL_TIMEOUT);
+      remaining = kill(remaining);
     }
     for (Member member : members) {
       if (cluster.process(member).state() == NodeProcess.State.DEAD) {
@@ -94,12 +97,15 @@ public final class LocalCluster {
     return running.stream().map(Member::name).toList();
   }
 
-  /**
-   * Sends a signal to the nodes, and returns the nodes that are still running after the timeout.
-   */
-  private List<Member> stop(List<Member> members, Consumer<ProcessHandle> signal, Duration timeout)
+  private List<Member> kill(List<Member> members) throws InterruptedException {
+    members.forEach(
+        member -> cluster.process(member).running().ifPresent(ProcessHandle::destroyForcibly));
+    return awaitExit(members, KILL_TIMEOUT);
+  }
+
+  /** Returns the nodes that are still running after the timeout. */
+  private List<Member> awaitExit(List<Member> members, Duration timeout)
       throws InterruptedException {
-    members.forEach(member -> cluster.process(member).running().ifPresent(signal));
     POLL.within(timeout).until(() -> members.stream().noneMatch(cluster::isRunning));
     return members.stream().filter(cluster::isRunning).toList();
   }
@@ -112,7 +118,7 @@ public final class LocalCluster {
       for (Member member : members) {
         ProcessFaults.stopTimer(cluster.timer(member));
       }
-      stop(members, ProcessHandle::destroyForcibly, KILL_TIMEOUT);
+      kill(members);
     }
     WritableDirectory.clear(cluster.path());
   }

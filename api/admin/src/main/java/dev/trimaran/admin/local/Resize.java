@@ -53,7 +53,7 @@ final class Resize {
       throws IOException, InterruptedException {
     ProcessFaults.endFaults(cluster, List.of(member));
     NodeProcess process = cluster.process(member);
-    process.running().ifPresent(ProcessHandle::destroy);
+    process.stop();
     if (!process.awaitExit(timeout)) {
       throw TrimaranException.failed(
           "STILL_RUNNING",

@@ -1,6 +1,7 @@
 package dev.trimaran.client.local;
 
 import dev.trimaran.base.file.TextInput;
+import dev.trimaran.base.hosting.Launcher;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.failure.Failures;
@@ -76,8 +77,7 @@ public class ClusterFiles {
 
   /** Quotes the text for a shell if necessary. */
   public static String shellQuote(String text) {
-    boolean plain = text.matches("[\\p{L}\\p{N}/._+,:@%-]+");
-    return plain ? text : "'" + text.replace("'", "'\\''") + "'";
+    return Launcher.quote(text);
   }
 
   protected Path layoutFile() {

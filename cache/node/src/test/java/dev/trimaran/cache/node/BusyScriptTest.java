@@ -13,8 +13,6 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,7 +21,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * While a script loops forever, other clients get replies and can kill it. Its partial writes are
  * never persisted.
  */
-@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
 @Tag("jdk")
 final class BusyScriptTest {
 

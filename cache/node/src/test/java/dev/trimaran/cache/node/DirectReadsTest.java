@@ -29,8 +29,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -165,7 +163,6 @@ final class DirectReadsTest {
    */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
   void anIntermediateStateIsInvisible(boolean isScript) throws Exception {
     cache.put("k", "before");
     for (int i = 0; i < 3; i++) {

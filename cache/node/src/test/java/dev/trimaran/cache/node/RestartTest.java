@@ -20,8 +20,6 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -171,7 +169,6 @@ final class RestartTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
   void anEmptyCacheImportsAnRdbFileAtStartup(boolean log) throws IOException {
     Files.write(directory.resolve("dump.rdb"), dump());
     start(
@@ -252,7 +249,6 @@ final class RestartTest {
 
   /** The export that {@code redis-cli --rdb} requests. */
   @Test
-  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
   void syncExportsAllKeysAndFunctionsAsAnRdbFile() throws IOException {
     Files.write(directory.resolve("dump.rdb"), dump());
     byte[][] copy = new byte[1][];

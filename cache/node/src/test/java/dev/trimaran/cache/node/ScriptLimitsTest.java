@@ -10,15 +10,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.args.ClientPauseMode;
 
 /** Tests the memory limit of scripts and the other restrictions on running them. */
-@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
 @Tag("slow")
 @Tag("jdk")
 final class ScriptLimitsTest {

@@ -47,7 +47,7 @@ final class AlteredServer implements AutoCloseable {
             .getOutputStream()
             .write(encode(reply(server, words)).getBytes(StandardCharsets.ISO_8859_1));
       }
-    } catch (IOException | JedisConnectionException _) {
+    } catch (IOException | JedisConnectionException ignored) {
       // The client, the server or the test has finished.
     }
   }

@@ -19,8 +19,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Imports between two in-process caches. {@link RedisImportIT} uses Redis and Valkey. */
@@ -57,7 +55,6 @@ class RedisImportTest {
   }
 
   @Test
-  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
   void overwriteChangesOnlyTheKeysThatDiffer() throws IOException {
     source.client.run("MSET same 1 value 1 ttl 1 missing 1", "SADD set a b");
     target.client.run("MSET same 1 value 2 extra 1", "SET ttl 1 EX 9999", "SADD set b a");
@@ -119,7 +116,6 @@ class RedisImportTest {
   }
 
   @Test
-  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
   void aSecondPassDoesNotUndoTheWritesOfAnotherClient() throws IOException {
     source.client.run("SET a 1");
     RunningCommand command = follow();
@@ -180,7 +176,6 @@ class RedisImportTest {
   }
 
   @Test
-  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
   void aFullTargetIsReported() throws IOException {
     source.client.repeat(3000, "SET key# " + "x".repeat(1000));
     source.client.call("FUNCTION", "LOAD", SampleData.LIBRARY);
@@ -272,7 +267,6 @@ class RedisImportTest {
   }
 
   @Test
-  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
   void keysAndLibrariesOfOtherClientsSurviveWhateverCommandWroteThem() throws IOException {
     interrupt(source.address, "");
     target.client.call("RESTORE", "other", "0", source.client.run("DUMP a").toString());

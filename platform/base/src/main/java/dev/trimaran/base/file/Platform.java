@@ -2,10 +2,14 @@ package dev.trimaran.base.file;
 
 import java.nio.file.Path;
 
-/** Detects file system differences between operating systems. */
+/** Detects differences between operating systems. */
 public final class Platform {
 
   private Platform() {}
+
+  public static boolean isWindows() {
+    return System.getProperty("os.name", "").startsWith("Windows");
+  }
 
   /**
    * Returns whether the path is on a file system with Windows semantics, where a directory cannot
@@ -13,7 +17,6 @@ public final class Platform {
    * semantics apply.
    */
   public static boolean hasWindowsRules(Path path) {
-    return System.getProperty("os.name", "").startsWith("Windows")
-        || !path.getFileSystem().supportedFileAttributeViews().contains("posix");
+    return isWindows() || !path.getFileSystem().supportedFileAttributeViews().contains("posix");
   }
 }

@@ -2,6 +2,7 @@ package dev.trimaran.admin.local.fault;
 
 import dev.trimaran.admin.local.directory.WritableDirectory;
 import dev.trimaran.admin.local.layout.Layout.Member;
+import dev.trimaran.base.file.Platform;
 import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,7 +18,9 @@ public record FaultWarmUp(Path directory) implements Runnable {
   @Override
   public void run() {
     try {
-      new ProcessBuilder("sh", "-c", ":").start();
+      if (!Platform.isWindows()) {
+        new ProcessBuilder("sh", "-c", ":").start();
+      }
       var cluster = new WritableDirectory(directory);
       for (Member member : cluster.requireLayout().members()) {
         if (cluster.isRunning(member)) {

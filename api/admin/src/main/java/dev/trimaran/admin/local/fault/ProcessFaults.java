@@ -5,6 +5,8 @@ import dev.trimaran.admin.local.directory.WritableDirectory;
 import dev.trimaran.admin.local.layout.Layout.Member;
 import dev.trimaran.admin.local.layout.NodeProcess;
 import dev.trimaran.admin.local.process.Spawner;
+import dev.trimaran.base.file.Platform;
+import dev.trimaran.base.hosting.Launcher;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.retry.Retry;
 import java.io.IOException;
@@ -17,7 +19,7 @@ import java.util.Optional;
 
 /**
  * Kills and pauses the processes of a local cluster. Each fault is ended by a timer: a separate
- * shell process that sleeps and then runs {@code trimaran fault resume}.
+ * process that sleeps and then runs {@code trimaran fault resume}.
  */
 public final class ProcessFaults {
 
@@ -38,6 +40,11 @@ public final class ProcessFaults {
   }
 
   void pause(Member member, long seconds) throws IOException, InterruptedException {
+    if (Platform.isWindows()) {
+      throw TrimaranException.usage(
+          "Windows cannot pause a process",
+          "use trimaran fault kill or trimaran fault cut, or run the cluster in WSL");
+    }
     ProcessHandle process = requireRunning(member);
     resumeAfter(member, seconds);
     signal(process, "STOP");
@@ -85,7 +92,7 @@ public final class ProcessFaults {
       return false;
     }
     Optional<ProcessHandle> process = cluster.process(member).running();
-    if (process.isPresent()) {
+    if (process.isPresent() && !Platform.isWindows()) {
       signal(process.get(), "CONT");
     }
     return true;
@@ -107,10 +114,15 @@ public final class ProcessFaults {
 
   private void resumeAfter(Member member, long seconds) throws IOException {
     stopTimer(cluster.timer(member));
-    List<String> words = new ArrayList<>(Spawner.newSessionPrefix());
-    words.addAll(List.of("sh", "-c", "sleep \"$0\" && exec \"$@\"", Long.toString(seconds)));
-    words.addAll(List.of(Spawner.launcher(), "fault", "resume", member.name()));
-    words.addAll(List.of("--dir", cluster.path().toAbsolutePath().toString()));
+    String directory = cluster.path().toAbsolutePath().toString();
+    List<String> resume = List.of("fault", "resume", member.name(), "--dir", directory);
+    List<String> words = new ArrayList<>(Launcher.command(Spawner.launcher(), resume));
+    if (Platform.isWindows()) {
+      words.add(1, "-Dtrimaran.delay-seconds=" + seconds);
+    } else {
+      words.addAll(0, List.of("sh", "-c", "sleep \"$0\" && exec \"$@\"", Long.toString(seconds)));
+      words.addAll(0, Spawner.newSessionPrefix());
+    }
     cluster.timer(member).record(Spawner.startDetached(words, cluster.log(member)).toHandle());
   }
 

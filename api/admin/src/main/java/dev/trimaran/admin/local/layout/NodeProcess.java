@@ -1,6 +1,7 @@
 package dev.trimaran.admin.local.layout;
 
 import dev.trimaran.base.file.DurableFiles;
+import dev.trimaran.base.file.Platform;
 import dev.trimaran.client.retry.Retry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -57,6 +59,28 @@ public final class NodeProcess {
     // No process survives a power failure, and an fsync would prolong the time in which a killed
     // command leaves an unrecorded node.
     Files.writeString(file, handle.pid() + "\n" + start + "\n" + liveness.startTime(handle.pid()));
+  }
+
+  /** Makes sure that {@link #stop} reaches a server that starts with this environment. */
+  public void prepareStart(Map<String, String> environment) throws IOException {
+    if (Platform.isWindows()) {
+      Files.deleteIfExists(stopFile());
+      environment.put("TRIMARAN_STOP_FILE", stopFile().toAbsolutePath().toString());
+    }
+  }
+
+  /** Asks a running server to shut down gracefully. On Windows, a signal would kill it. */
+  public void stop() throws IOException {
+    Optional<ProcessHandle> process = running();
+    if (process.isPresent() && Platform.isWindows()) {
+      Files.write(stopFile(), new byte[0]);
+    } else {
+      process.ifPresent(ProcessHandle::destroy);
+    }
+  }
+
+  private Path stopFile() {
+    return file.resolveSibling("stop");
   }
 
   public void deletePidFile() throws IOException {

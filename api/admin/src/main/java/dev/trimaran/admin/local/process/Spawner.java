@@ -5,6 +5,8 @@ import dev.trimaran.admin.local.layout.Layout;
 import dev.trimaran.admin.local.layout.Layout.Member;
 import dev.trimaran.admin.local.security.LocalSecurity;
 import dev.trimaran.base.file.DurableFiles;
+import dev.trimaran.base.file.Platform;
+import dev.trimaran.base.hosting.Launcher;
 import dev.trimaran.client.failure.TrimaranException;
 import java.io.File;
 import java.io.IOException;
@@ -53,6 +55,9 @@ public final class Spawner {
    * Returns the command prefix that shields a process from Ctrl-C and from the terminal closing.
    */
   public static List<String> newSessionPrefix() {
+    if (Platform.isWindows()) {
+      return List.of(); // The JDK gives a process with redirected output a console of its own.
+    }
     return isOnPath("setsid") ? List.of("setsid") : IGNORE_TERMINAL_SIGNALS;
   }
 
@@ -66,8 +71,7 @@ public final class Spawner {
 
   private Process run(Member member, List<String> command) throws IOException {
     DurableFiles.createPublicDirectories(cluster.home(member));
-    command.add(launcher());
-    command.add("server");
+    command.addAll(Launcher.command(launcher(), List.of("server")));
     command.addAll(flags(member));
     command.addAll(dashboardFlags(member));
     boolean isSecure = cluster.credentials().isPresent();
@@ -78,6 +82,7 @@ public final class Spawner {
     }
     command.addAll(serverFlags);
     ProcessBuilder builder = detached(command, cluster.log(member));
+    cluster.process(member).prepareStart(builder.environment());
     if (isSecure) {
       LocalSecurity.RESERVED_VARIABLES.forEach(builder.environment()::remove);
     }
@@ -94,7 +99,7 @@ public final class Spawner {
     builder.environment().put("TRIMARAN_NO_BUILD", "1");
     builder.environment().remove("TRIMARAN_CACHE_CLUSTER_SECRET"); // Use the directory's secret.
     builder.redirectErrorStream(true);
-    builder.redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")));
+    builder.redirectInput(ProcessBuilder.Redirect.from(ProcessBuilder.Redirect.DISCARD.file()));
     builder.redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
     return builder;
   }
@@ -188,7 +193,7 @@ public final class Spawner {
   }
 
   public static String launcher() {
-    String launcher = System.getProperty("trimaran.launcher", "");
+    String launcher = Launcher.path();
     if (launcher.isEmpty() || !Files.isExecutable(Path.of(launcher))) {
       throw TrimaranException.failed(
           "NO_LAUNCHER",

@@ -4,6 +4,8 @@ import dev.trimaran.base.tls.Tls;
 import dev.trimaran.io.tls.TlsSession;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
+import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
 
 /** The receiving end of a connection. It authenticates the dialer and then passes its frames on. */
 final class Acceptor extends BusFrames {
@@ -15,6 +17,9 @@ final class Acceptor extends BusFrames {
 
   /** The bus address of the dialer, once it has authenticated. */
   private String from = "";
+
+  private boolean sendsReceipts;
+  private boolean isReceiptScheduled;
 
   Acceptor(TcpBus bus) {
     super(bus);
@@ -38,6 +43,21 @@ final class Acceptor extends BusFrames {
       }
     }
     super.channelRead(context, message);
+    if (sendsReceipts && !isReceiptScheduled) {
+      isReceiptScheduled = true;
+      Runnable confirm =
+          () -> {
+            isReceiptScheduled = false;
+            sendReceipt(context);
+          };
+      context.executor().schedule(confirm, bus.receiptDelayMs(), TimeUnit.MILLISECONDS);
+    }
+  }
+
+  private static void sendReceipt(ChannelHandlerContext context) {
+    if (context.channel().isWritable()) {
+      send(context.channel(), RECEIPT);
+    }
   }
 
   /** Puts the TLS layer in front of this handler, and passes it the bytes that have arrived. */
@@ -62,7 +82,10 @@ final class Acceptor extends BusFrames {
 
   @Override
   void received(ChannelHandlerContext context, byte[] frame) {
-    if (authenticated) {
+    if (authenticated && !sendsReceipts && Arrays.equals(frame, RECEIPT)) {
+      sendsReceipts = true;
+      sendReceipt(context);
+    } else if (authenticated) {
       bus.receiver.received(from, frame);
     } else if (!Handshake.isAnswer(frame)) {
       close(context); // The frame is not from a node, and is not worth a warning.

@@ -9,6 +9,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.WriteBufferWaterMark;
@@ -41,6 +42,10 @@ import org.jspecify.annotations.Nullable;
  *   <li>While such a clear-text connection is in use, the dialer regularly tries TLS on a second
  *       connection, and switches to it if that succeeds. Otherwise one failed handshake would leave
  *       two nodes with TLS in clear text until one of them restarts.
+ *   <li>The peer confirms the arrival of bytes with a receipt. Without one, the dialer replaces the
+ *       connection, because after a network partition, TCP would wait for up to two minutes before
+ *       it retransmits. Releases before 0.7.0 send no receipts, so the rule applies after the
+ *       first.
  * </ol>
  */
 final class Dialer {
@@ -70,6 +75,12 @@ final class Dialer {
 
   /** When a frame was last written, or the queue was last empty. */
   private long progressMs;
+
+  /** Whether the current connection has delivered a receipt. */
+  private boolean hasReceipts;
+
+  /** When the first frame after the last receipt was written, or {@code Long.MAX_VALUE}. */
+  private long unconfirmedMs = Long.MAX_VALUE;
 
   private long failedMs = Long.MIN_VALUE / 2;
 
@@ -101,6 +112,13 @@ final class Dialer {
   }
 
   private void dropIfStalled(long now) {
+    if (hasReceipts && channel != null && unconfirmedMs < now - bus.stallTimeoutMs()) { // Rule 4
+      hasReceipts = false;
+      if (channel.isOpen()) {
+        channel.config().setOption(ChannelOption.SO_LINGER, 0); // Discards the unsent bytes.
+      }
+      channel.pipeline().firstContext().close(); // TLS would wait to say goodbye.
+    }
     if (waiting.isEmpty()) {
       progressMs = now;
     } else if (now - progressMs > TcpBus.STALL_TIMEOUT_MS) {
@@ -115,7 +133,7 @@ final class Dialer {
 
   /** Sets the size of the socket's buffer, and drops the frames of a stalled connection. */
   void limit(WriteBufferWaterMark marks) {
-    if (!waiting.isEmpty()) {
+    if (!waiting.isEmpty() || unconfirmedMs != Long.MAX_VALUE) {
       dropIfStalled(bus.nowMs());
     }
     if (channel != null) {
@@ -138,6 +156,7 @@ final class Dialer {
     Channel to = channel;
     if (to != null && state == State.READY && !waiting.isEmpty() && to.isWritable()) {
       progressMs = bus.nowMs();
+      unconfirmedMs = Math.min(unconfirmedMs, progressMs);
       while (!waiting.isEmpty() && to.isWritable()) {
         waitingBytes -= FRAME_OVERHEAD_BYTES + waiting.element().length;
         BusFrames.write(to, waiting.remove());
@@ -152,6 +171,8 @@ final class Dialer {
         "a dialer has a connection exactly while it authenticates or is ready");
     state = next;
     channel = connection;
+    hasReceipts = false;
+    unconfirmedMs = Long.MAX_VALUE;
   }
 
   /** Resolves the host name on another thread, because that can take seconds, and then connects. */
@@ -214,6 +235,7 @@ final class Dialer {
       previous.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
     }
     enter(State.READY, connection);
+    BusFrames.send(connection, BusFrames.RECEIPT);
     flush();
     if (!hasTls && bus.tls != null) {
       long periodMs = bus.handshakeTimeoutMs();
@@ -255,8 +277,13 @@ final class Dialer {
 
     @Override
     void received(ChannelHandlerContext context, byte[] frame) {
-      if (authenticated) {
-        close(context); // Frames travel in only one direction.
+      if (authenticated && Arrays.equals(frame, RECEIPT)) {
+        if (context.channel() == channel) {
+          hasReceipts = true;
+          unconfirmedMs = Long.MAX_VALUE;
+        }
+      } else if (authenticated) {
+        close(context); // Other frames travel in only one direction.
       } else if (!answered) {
         answer(context, frame);
       } else if (handshake.isWelcome(frame)) {

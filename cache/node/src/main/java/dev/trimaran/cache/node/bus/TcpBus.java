@@ -49,7 +49,8 @@ import org.slf4j.LoggerFactory;
 public final class TcpBus implements Bus {
 
   /**
-   * A connection is closed if its handshake or its queued frames make no progress for this long.
+   * A connection is closed if its handshake, its queued frames or its sent frames make no progress
+   * for this long.
    */
   static final int STALL_TIMEOUT_MS = 5000;
 
@@ -121,6 +122,7 @@ public final class TcpBus implements Bus {
   private final ChannelGroup channels;
   private final Map<Warning, Long> warnedMs = new EnumMap<>(Warning.class);
   private long handshakeTimeoutMs = STALL_TIMEOUT_MS;
+  private long stallTimeoutMs = STALL_TIMEOUT_MS;
   private int maxPendingHandshakes = MAX_PENDING_HANDSHAKES;
 
   /** The inbound connections that have not authenticated, oldest first. */
@@ -219,6 +221,21 @@ public final class TcpBus implements Bus {
   /** Returns the deadline of a handshake, which is also the interval between trials of TLS. */
   long handshakeTimeoutMs() {
     return handshakeTimeoutMs;
+  }
+
+  /** Returns for how long sent bytes may lack a receipt. */
+  long stallTimeoutMs() {
+    return stallTimeoutMs;
+  }
+
+  /** Returns for how long an acceptor collects bytes for one receipt. */
+  long receiptDelayMs() {
+    return stallTimeoutMs * 2 / 5;
+  }
+
+  /** Replaces the timeout for receipts, for tests. */
+  void limitStalls(long timeoutMs) {
+    stallTimeoutMs = timeoutMs;
   }
 
   /** Replaces the limits of handshakes, for tests. */
@@ -336,7 +353,7 @@ public final class TcpBus implements Bus {
             .option(ChannelOption.WRITE_BUFFER_WATER_MARK, WATER_MARKS)
             .handler(handler);
     if (transport.channel() == EpollSocketChannel.class) {
-      // After a long network partition, TCP would otherwise back off for minutes.
+      // This replaces the receipts that a peer of an earlier release does not send.
       bootstrap.option(EpollChannelOption.TCP_USER_TIMEOUT, STALL_TIMEOUT_MS);
     }
     ChannelFuture attempt = bootstrap.connect(to);

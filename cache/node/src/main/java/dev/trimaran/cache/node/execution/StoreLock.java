@@ -1,6 +1,7 @@
 package dev.trimaran.cache.node.execution;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.base.file.Platform;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.StampedLock;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +55,9 @@ public final class StoreLock {
   private static final int MAX_SPINS = 256;
 
   private static final long PARK_NANOS = 20_000;
+
+  /** How often a thread yields instead of parking, which takes a millisecond or more on Windows. */
+  private static final int YIELDS = Platform.isWindows() ? 64 : 0;
 
   /** A caller parks twice before it gives up. */
   private static final int MAX_CALLER_ATTEMPTS = 3 * MAX_SPINS;
@@ -159,10 +163,12 @@ public final class StoreLock {
   }
 
   private static void pause(int attempt) {
-    if (attempt % MAX_SPINS == 0) {
-      LockSupport.parkNanos(PARK_NANOS);
-    } else {
+    if (attempt % MAX_SPINS != 0) {
       Thread.onSpinWait();
+    } else if (attempt <= YIELDS * MAX_SPINS) {
+      Thread.yield();
+    } else {
+      LockSupport.parkNanos(PARK_NANOS);
     }
   }
 

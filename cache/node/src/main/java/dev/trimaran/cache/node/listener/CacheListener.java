@@ -12,7 +12,6 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
-import io.netty.channel.epoll.EpollChannelOption;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetAddress;
@@ -416,11 +415,9 @@ public final class CacheListener {
     int keepAlive = limits.keepAliveSeconds();
     if (keepAlive > 0) {
       channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
-      if (transport.resolved() == Transport.EPOLL) {
-        channel.config().setOption(EpollChannelOption.TCP_KEEPIDLE, keepAlive);
-        channel.config().setOption(EpollChannelOption.TCP_KEEPINTVL, Math.max(1, keepAlive / 3));
-        channel.config().setOption(EpollChannelOption.TCP_KEEPCNT, 3);
-      }
+      transport
+          .keepAlive(keepAlive, Math.max(1, keepAlive / 3), 3)
+          .forEach(channel.config()::setOption);
     }
     if (tls != null) {
       TlsAcceptor.install(channel, tls, RESP, Tls.HANDSHAKE_TIMEOUT);

@@ -1,10 +1,12 @@
 package dev.trimaran.cache.node.listener;
 
 import dev.trimaran.base.hosting.Hosting;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
@@ -12,17 +14,21 @@ import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.ServerSocketChannel;
 import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.channel.uring.IoUring;
+import io.netty.channel.uring.IoUringChannelOption;
 import io.netty.channel.uring.IoUringIoHandler;
 import io.netty.channel.uring.IoUringServerSocketChannel;
 import io.netty.channel.uring.IoUringSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.LongSupplier;
+import jdk.net.ExtendedSocketOptions;
 
 /** The I/O mechanism used to serve sockets. */
 public enum Transport {
@@ -45,6 +51,31 @@ public enum Transport {
   /** Returns the transport with the given configuration name. */
   public static Transport named(String name) {
     return valueOf(name.toUpperCase(Locale.ROOT));
+  }
+
+  /** Returns the socket options for TCP keepalive probes, under this transport's names. */
+  public Map<ChannelOption<Integer>, Integer> keepAlive(
+      int idleSeconds, int intervalSeconds, int probes) {
+    Transport used = resolved();
+    if (used == EPOLL) {
+      return Map.of(
+          EpollChannelOption.TCP_KEEPIDLE, idleSeconds,
+          EpollChannelOption.TCP_KEEPINTVL, intervalSeconds,
+          EpollChannelOption.TCP_KEEPCNT, probes);
+    }
+    if (used == IO_URING) {
+      return Map.of(
+          IoUringChannelOption.TCP_KEEPIDLE, idleSeconds,
+          IoUringChannelOption.TCP_KEEPINTVL, intervalSeconds,
+          IoUringChannelOption.TCP_KEEPCNT, probes);
+    }
+    if (ModuleLayer.boot().findModule("jdk.net").isEmpty()) {
+      return Map.of(); // A modular application that runs a test cluster may lack this module.
+    }
+    return Map.of(
+        NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE), idleSeconds,
+        NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPINTERVAL), intervalSeconds,
+        NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPCOUNT), probes);
   }
 
   /** Resolves {@link #AUTO} to a concrete transport. Other values are returned unchanged. */

@@ -3,7 +3,10 @@ package dev.trimaran.cache.node.lua;
 import static dev.trimaran.cache.node.lua.Foreign.failed;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.base.file.Platform;
 import java.lang.invoke.MethodHandle;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Bindings for Lua's C API (Lua 5.1 reference manual, section 3) and a few C library functions.
@@ -17,7 +20,7 @@ import java.lang.invoke.MethodHandle;
  */
 final class CApi {
 
-  private static final Foreign.Library LUA = NativeLibrary.load();
+  private static final Function<String, Optional<Long>> LUA = NativeLibrary.symbols();
 
   // These functions never allocate Lua memory. They therefore never call back into Java, where the
   // allocator is implemented, and can be linked as faster "critical" calls.
@@ -58,19 +61,22 @@ final class CApi {
   static final MethodHandle PROTECTED_CALL = downcall("lua_pcall", "piii>i");
   static final MethodHandle COLLECT = downcall("lua_gc", "pii>i");
 
-  private static final MethodHandle NEW_LOCALE = downcall("newlocale", "ipp>p");
-  private static final MethodHandle USE_LOCALE = downcall("uselocale", "p>p");
-
   /**
    * The bit mask for the six POSIX locale categories. Linux and macOS assign the bits differently,
    * but both use the lowest six. On macOS, a category outside the mask keeps the process's locale.
    */
   private static final int ALL_CATEGORIES = 0x3F;
 
+  /** Linked on first use, because Windows lacks these functions. */
+  private static final class Locales {
+    static final MethodHandle CREATE = downcall("newlocale", "ipp>p");
+    static final MethodHandle USE = downcall("uselocale", "p>p");
+  }
+
   private CApi() {}
 
   static long address(String symbol) {
-    return LUA.find(symbol).or(() -> Foreign.Library.standard().find(symbol)).orElseThrow();
+    return LUA.apply(symbol).or(() -> Foreign.Library.standard().find(symbol)).orElseThrow();
   }
 
   private static MethodHandle criticalDowncall(String name, String signature) {
@@ -83,13 +89,16 @@ final class CApi {
 
   /**
    * Permanently switches this thread to the C locale. The JVM adopts the locale of its environment,
-   * which would otherwise affect Lua's decimal point and string ordering.
+   * which would otherwise affect Lua's decimal point and string ordering. On Windows, it does not.
    */
   static void useCLocale() {
+    if (Platform.isWindows()) {
+      return;
+    }
     try (var name = NativeMemory.copyOf("C")) {
-      long locale = (long) NEW_LOCALE.invokeExact(ALL_CATEGORIES, name.address(), 0L);
+      long locale = (long) Locales.CREATE.invokeExact(ALL_CATEGORIES, name.address(), 0L);
       Checks.that(locale != 0, "the C locale must be available");
-      long unused = (long) USE_LOCALE.invokeExact(locale);
+      long unused = (long) Locales.USE.invokeExact(locale);
     } catch (Throwable e) {
       throw failed(e);
     }

@@ -1,6 +1,10 @@
 package dev.trimaran.cache.node.lua;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.trimaran.base.file.Platform;
 import dev.trimaran.cache.core.model.CommandException;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.invoke.MethodHandle;
@@ -8,6 +12,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +32,11 @@ final class NativeLibrary {
   }
 
   private static final int CLOSE_ON_EXEC = 1;
+  private static final String DIRECTORY_PREFIX = "trimaran-lua";
+
+  /** A function that the DLL exports, whose address shows where the DLL has been loaded. */
+  private static final String EXPORTED =
+      "Java_party_iroiro_luajava_lua51_Lua51Natives_getRegistryIndex";
 
   private static Foreign.@Nullable Library loaded;
 
@@ -48,10 +60,27 @@ final class NativeLibrary {
     return loaded;
   }
 
+  /** Loads the library, and returns the function that finds its C functions by name. */
+  static Function<String, Optional<Long>> symbols() {
+    Foreign.Library library = load();
+    if (!Platform.isWindows()) {
+      return library::find;
+    }
+    Map<String, Long> offsets = CoffSymbols.offsets(read(name()));
+    long base = library.find(EXPORTED).orElseThrow() - requireNonNull(offsets.get(EXPORTED));
+    // Other names, such as realloc, must come from the C library.
+    return symbol ->
+        Optional.ofNullable(symbol.startsWith("lua") ? offsets.get(symbol) : null)
+            .map(offset -> base + offset);
+  }
+
   /** Loads the library from the first location that works. */
   static Foreign.Library load(List<Location> locations) {
     String name = name();
     byte[] library = read(name);
+    if (Platform.isWindows() && !CoffSymbols.offsets(library).containsKey(EXPORTED)) {
+      throw failure(name + " has no symbol table", "Use version 4.0.2 of lua51-platform");
+    }
     List<String> failures = new ArrayList<>();
     for (Location location : locations) {
       try {
@@ -64,7 +93,9 @@ final class NativeLibrary {
     }
     throw failure(
         String.join("; ", failures),
-        "Set -Djava.io.tmpdir to a writable directory that is not mounted noexec");
+        Files.exists(Path.of("/lib/ld-musl-aarch64.so.1"))
+            ? "On Arm, the library needs glibc; use an image that is not based on Alpine"
+            : "Set -Djava.io.tmpdir to a writable directory that is not mounted noexec");
   }
 
   private static CommandException failure(String reason, String remedy) {
@@ -73,10 +104,7 @@ final class NativeLibrary {
             .formatted(reason, remedy));
   }
 
-  /**
-   * Returns the library's file name for this platform. Windows is unsupported, because the Windows
-   * build of the library does not export Lua's C API.
-   */
+  /** Returns the library's file name for this platform. */
   private static String name() {
     String system = System.getProperty("os.name");
     String processor = System.getProperty("os.arch");
@@ -87,9 +115,12 @@ final class NativeLibrary {
           case "aarch64" -> "arm64";
           default -> "";
         };
+    if (Platform.isWindows() && !bits.isEmpty()) {
+      return "lua51" + bits + ".dll";
+    }
     if (extension.isEmpty() || bits.isEmpty()) {
       throw new CommandException(
-          "ERR scripts run on Linux and macOS with x86-64 or ARM64, not on %s with %s"
+          "ERR scripts run on Linux, macOS and Windows with x86-64 or ARM64, not on %s with %s"
               .formatted(system, processor));
     }
     return "liblua51" + bits + extension;
@@ -109,19 +140,35 @@ final class NativeLibrary {
 
   /**
    * Returns a {@link Location} that writes the library to a temporary file under the given
-   * directory, loads it, and deletes the file.
+   * directory, loads it, and deletes the file. Windows cannot delete a loaded library, so a later
+   * process does.
    */
   static Location directory(String parent) {
     return (name, library) -> {
-      Path directory = Files.createTempDirectory(Path.of(parent), "trimaran-lua");
-      Path file = directory.resolve(name);
+      if (Platform.isWindows()) {
+        try (var earlier = Files.newDirectoryStream(Path.of(parent), DIRECTORY_PREFIX + "*")) {
+          earlier.forEach(directory -> deleteIfOld(directory.resolve(name).toFile()));
+        }
+      }
+      Path file = Files.createTempDirectory(Path.of(parent), DIRECTORY_PREFIX).resolve(name);
       try {
         return Foreign.Library.load(Files.write(file, library).toAbsolutePath().toString());
       } finally {
-        Files.deleteIfExists(file);
-        Files.delete(directory);
+        delete(file.toFile());
       }
     };
+  }
+
+  /** Another process may be about to load a new file. */
+  private static void deleteIfOld(File file) {
+    if (file.getParentFile().lastModified() < System.currentTimeMillis() - 60_000) {
+      delete(file);
+    }
+  }
+
+  private static void delete(File file) {
+    file.delete();
+    file.getParentFile().delete();
   }
 
   /**

@@ -5,14 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimaran.cache.node.clients.PlainClient;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 /** A script that runs too long on one node can be inspected and killed from any other node. */
 final class BusyClusterNodeTest {
 
   @Test
-  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
   void aScriptAndAFunctionAreKilledFromAnotherNode() throws IOException {
     try (RunningCluster cluster = RunningCluster.start(1)) {
       int primary = RunningCluster.number(cluster.row("k").primary());

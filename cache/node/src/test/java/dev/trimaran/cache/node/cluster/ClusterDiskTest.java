@@ -19,8 +19,6 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -99,7 +97,6 @@ final class ClusterDiskTest {
   }
 
   @Test
-  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
   void aSnapshotOfAnUnshardedClusterRestoresAStandaloneNode() throws IOException {
     try (RunningCluster cluster =
             new RunningCluster(1, directory, durability(true)).start(1, 2, 3);

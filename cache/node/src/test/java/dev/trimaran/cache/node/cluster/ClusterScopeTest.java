@@ -11,8 +11,6 @@ import dev.trimaran.cache.core.protocol.session.Session;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 /** On the plain port, commands that name no key describe and change the whole cluster. */
 final class ClusterScopeTest {
@@ -32,7 +30,6 @@ final class ClusterScopeTest {
   }
 
   @Test
-  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
   void aConfirmedSubscriberIsCountedOnEveryNode() {
     SimulatedClient subscriber = scenario.at(other);
     scenario.ask(scenario.at(primary), "SUBSCRIBE room", "PSUBSCRIBE r*");

@@ -13,8 +13,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -64,7 +62,6 @@ class ClusterSettingsTest {
   }
 
   @Test
-  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
   void theReplyWaitsForEveryReachableNode() {
     for (String request : List.of("CONFIG SET timeout 77", "ACL SETUSER ann on", "SCRIPT FLUSH")) {
       story.pause("n3");
@@ -91,7 +88,6 @@ class ClusterSettingsTest {
   }
 
   @Test
-  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
   void aPartitionedNodeCatchesUp() {
     String gone = send("n1", "SCRIPT", "LOAD", "return 1");
     story.pause("n3");
@@ -107,7 +103,6 @@ class ClusterSettingsTest {
   }
 
   @Test
-  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
   void scriptsAndParametersSurviveARollingRestartAndReachNewNodes() {
     String script = send("n1", "SCRIPT", "LOAD", "return 5");
     SimulatedClient client = story.at("n1");
@@ -295,7 +290,6 @@ class ClusterSettingsTest {
   }
 
   @Test
-  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
   void eachPrimaryConfirmsTheDeletionOfALibraryOnce() {
     send("n1", "FUNCTION", "LOAD", LIBRARY);
     for (String expected : List.of("OK", "-ERR Library not found")) {
@@ -364,7 +358,6 @@ class ClusterSettingsTest {
   }
 
   @Test
-  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
   void eachPrimaryAcceptsTheSameRestoreOfLibraries() {
     RdbOutput payload = new RdbOutput();
     payload.library(LIBRARY.getBytes(StandardCharsets.UTF_8));

@@ -12,8 +12,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 /** A request keeps its original semantics when it is retried after a failover or handover. */
 final class RequestsInFlightTest {
@@ -212,7 +210,6 @@ final class RequestsInFlightTest {
   }
 
   @Test
-  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
   void scriptsThatAConnectionUsedSurviveAFailover() {
     Scenario story = started(1);
     SimulatedClient client = story.at(story.other("k"));
@@ -229,7 +226,6 @@ final class RequestsInFlightTest {
   }
 
   @Test
-  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
   void scriptsFollowTheKeysOfAShardedClusterUntilTheyAreFlushed() {
     Scenario story = started(16);
     SimulatedClient client = story.at("n1");
@@ -247,7 +243,6 @@ final class RequestsInFlightTest {
   }
 
   @Test
-  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
   void anEvalshaInFlightDoesNotRestoreAFlushedScript() {
     Scenario story = started(1);
     SimulatedClient client = story.at(story.other("k"));

@@ -28,15 +28,12 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restores the snapshots of a sharded cluster into clusters of other sizes and kinds. */
-@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
 final class RestoreTest {
 
   private static final int VNODES = 8;

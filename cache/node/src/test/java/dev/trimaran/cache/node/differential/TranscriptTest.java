@@ -7,11 +7,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 /** Replies to recorded client requests must match the replies of Redis byte for byte. */
-@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
 final class TranscriptTest {
 
   @Test

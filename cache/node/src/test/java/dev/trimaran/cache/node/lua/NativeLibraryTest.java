@@ -7,7 +7,6 @@ import dev.trimaran.cache.core.model.CommandException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +32,6 @@ final class NativeLibraryTest {
   }
 
   @Test
-  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Lua is not supported")
   void theErrorNamesEveryLocationAndTheRemedy() {
     List<NativeLibrary.Location> none =
         List.of(NativeLibrary.directory(directory.resolve("missing").toString()), rejecting());

@@ -1,6 +1,7 @@
 package dev.trimaran.chaos.process.cluster;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.base.hosting.Launcher;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -73,7 +74,7 @@ public record Program(
     Checks.argument(
         Files.isExecutable(launcher),
         launcher + " is not the launcher; run ./trimaran chaos, or specify --launcher PATH");
-    return List.of(launcher.toString(), subcommand);
+    return Launcher.command(launcher.toString(), List.of(subcommand));
   }
 
   /** Returns this program with an additional environment variable. */

@@ -51,13 +51,13 @@ final class CommandJar {
     }
   }
 
-  /** Returns the class in the current class file version, with the required stack maps. */
+  /** Returns the class in the class file version of Java 21, with the required stack maps. */
   static byte[] upgrade(byte[] old) {
     ClassModel model = FILES.parse(old);
     return FILES.build(
         model.thisClass().asSymbol(),
         output -> {
-          output.withVersion(ClassFile.JAVA_25_VERSION, 0);
+          output.withVersion(ClassFile.JAVA_21_VERSION, 0);
           for (ClassElement element : model) {
             switch (element) {
               case ClassFileVersion _ -> {}
