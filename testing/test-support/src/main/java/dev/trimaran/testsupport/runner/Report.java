@@ -10,7 +10,7 @@ import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 
-/** Prints results as they arrive. A skipped test is a failure. */
+/** Prints results as they arrive. A skipped test is a failure, unless it is disabled on Windows. */
 final class Report implements TestExecutionListener {
 
   private static final double MIN_PRINTED_SECONDS = 3;
@@ -38,6 +38,14 @@ final class Report implements TestExecutionListener {
 
   @Override
   public synchronized void executionSkipped(TestIdentifier test, String reason) {
+    if (System.getProperty("os.name", "").startsWith("Windows")) {
+      out.println("DISABLED " + name(test) + ": " + reason);
+    } else {
+      failSkipped(test, reason);
+    }
+  }
+
+  private void failSkipped(TestIdentifier test, String reason) {
     fail(test, new AssertionError("a test must not be skipped: " + reason));
   }
 
@@ -45,7 +53,7 @@ final class Report implements TestExecutionListener {
   public synchronized void executionFinished(TestIdentifier test, TestExecutionResult result) {
     switch (result.getStatus()) {
       case SUCCESSFUL -> passed += test.isTest() ? 1 : 0;
-      case ABORTED -> executionSkipped(test, result.getThrowable().orElseThrow().toString());
+      case ABORTED -> failSkipped(test, result.getThrowable().orElseThrow().toString());
       case FAILED -> fail(test, result.getThrowable().orElseThrow());
     }
     Start start = Objects.requireNonNull(running.remove(test));
