@@ -1,5 +1,6 @@
 package dev.trimaran.cache.node;
 
+import org.junit.jupiter.api.condition.OS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.cache.node.clients.PlainClient;
@@ -109,7 +110,9 @@ final class InfoTest {
       Map<String, String> memory = info(client, "memory");
       assertThat(Long.parseLong(memory.get("used_memory_peak"))).isGreaterThan(9_999_999);
       assertThat(Long.parseLong(memory.get("used_memory"))).isLessThan(9_999_999);
-      assertThat(Long.parseLong(memory.get("used_memory_rss"))).isGreaterThan(30_000_000);
+      // Only Linux has a file with the resident size. Other systems report the size of the heap.
+      assertThat(Long.parseLong(memory.get("used_memory_rss")))
+          .isGreaterThan(OS.LINUX.isCurrentOs() ? 30_000_000 : 1_000_000);
       assertThat(Long.parseLong(memory.get("total_system_memory"))).isGreaterThan(1L << 28);
       assertThat(Long.parseLong(memory.get("mem_clients_normal"))).isPositive();
       double user = Double.parseDouble(info(client, "cpu").get("used_cpu_user"));

@@ -184,14 +184,9 @@ class FileDiskTest {
     FileChannel channel = FileChannel.open(broken, StandardOpenOption.WRITE);
     IoQueueThread queue = new IoQueueThread("lane");
     OpenFile file = new OpenFile("broken", broken, queue, channel, unused -> {});
-    OpenFile sound =
-        new OpenFile(
-            "sound",
-            directory.resolve("sound"),
-            queue,
-            FileChannel.open(
-                directory.resolve("sound"), StandardOpenOption.CREATE, StandardOpenOption.WRITE),
-            unused -> {});
+    Path other = Files.createFile(directory.resolve("sound"));
+    FileChannel otherChannel = FileChannel.open(other, StandardOpenOption.WRITE);
+    OpenFile sound = new OpenFile("sound", other, queue, otherChannel, unused -> {});
     channel.close();
     List<String> reasons = Collections.synchronizedList(new ArrayList<>());
     ArrayDeque<Operation> first = new ArrayDeque<>();
@@ -202,7 +197,9 @@ class FileDiskTest {
     first.add(new Operation.Sync(sound, failure -> note("other", failure != null)));
     first.add(new Operation.Sync(file, failure -> reasons.add(String.valueOf(failure))));
     first.add(new Operation.Truncate(file, 0, failure -> note("truncate", failure != null)));
-    new BatchRunner().run(first);
+    try (otherChannel) {
+      new BatchRunner().run(first);
+    }
     assertThat(done).containsExactly("write failed", "sync failed", "other", "truncate failed");
     assertThat(reasons).singleElement().asString().contains("an earlier operation on this file");
   }

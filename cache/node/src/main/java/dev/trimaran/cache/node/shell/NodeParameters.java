@@ -1,5 +1,6 @@
 package dev.trimaran.cache.node.shell;
 
+import java.io.File;
 import dev.trimaran.cache.core.commands.acl.Users;
 import dev.trimaran.cache.core.commands.settings.ParameterType;
 import dev.trimaran.cache.core.commands.settings.Settings;
@@ -79,7 +80,7 @@ final class NodeParameters {
   void directory(String path, Persistence persistence) {
     settings.fixed("dir", path);
     settings.fixed("dbfilename", persistence::snapshotName);
-    settings.fixed("aclfile", path + "/" + Users.FILE);
+    settings.fixed("aclfile", path + File.separator + Users.FILE);
   }
 
   /** Updates the listener's client limits whenever one of the connection parameters changes. */

@@ -38,6 +38,6 @@ final class NativeLibraryTest {
 
     assertThatThrownBy(() -> NativeLibrary.load(none))
         .isInstanceOf(CommandException.class)
-        .hasMessageContainingAll("missing", "liblua51", "-Djava.io.tmpdir", "noexec");
+        .hasMessageContainingAll("missing", "lua51", "-Djava.io.tmpdir", "noexec");
   }
 }
