@@ -35,7 +35,7 @@ final class UnreadCacheFilesTest {
         "cache/redis.acl"
       })
   void warnsAboutAMisnamedOrMisplacedFile(String name) throws IOException {
-    assertThat(warnings(name)).singleElement().asString().contains(name + " is not read");
+    assertThat(warnings(name)).singleElement().asString().contains(Path.of(name) + " is not read");
   }
 
   @Test

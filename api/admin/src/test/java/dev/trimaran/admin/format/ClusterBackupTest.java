@@ -96,7 +96,7 @@ class ClusterBackupTest {
   private void assertRejected(String name) {
     assertThatThrownBy(() -> ClusterBackup.open(directory).verify(unused -> {}))
         .isInstanceOf(BadBackupException.class)
-        .hasMessageContaining(name);
+        .hasMessageContaining(Path.of(name).toString());
   }
 
   @Test

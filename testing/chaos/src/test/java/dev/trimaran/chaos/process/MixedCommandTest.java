@@ -13,7 +13,8 @@ import picocli.CommandLine;
 class MixedCommandTest {
 
   /** Any executable file is accepted as the launcher. These tests never start it. */
-  private static final Path LAUNCHER = Path.of(System.getProperty("java.home"), "bin", "java");
+  private static final Path LAUNCHER =
+      Path.of(ProcessHandle.current().info().command().orElseThrow());
 
   private static MixedPlan plan(MixedCommand command, String... arguments) {
     new CommandLine(command)
