@@ -59,7 +59,7 @@
   </aside>
 {:else if !page.hello?.file}
   <aside class="bar idle faint" aria-label="Replays">
-    {page.isReplaying ? "This is a replay, not the live cluster." : "After a failover, its replay is offered here."}
+    {page.isReplaying ? "This is a replay, not the live cluster." : ""}
   </aside>
 {/if}
 

@@ -23,7 +23,7 @@
 
   function remark(node: NodeMoment): string {
     if (!node.state) return "unknown";
-    if (isOutdated(node)) return `last known, ${age(node.ageMs, isLive)}`;
+    if (isOutdated(node)) return Number.isFinite(node.ageMs) ? `last known, ${age(node.ageMs, isLive)}` : "last known";
     return node.health === "alive" ? "" : `${node.name} is ${node.health}`;
   }
 </script>

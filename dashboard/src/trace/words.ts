@@ -4,7 +4,7 @@
 export const GROUP_NAMES: Record<string, string> = {
   kv: "Key-value store",
   events: "Event store",
-  ring: "Cache ring",
+  ring: "Cache metadata",
   subjects: "Encryption keys",
 };
 
