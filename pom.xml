@@ -69,6 +69,8 @@
     <skipITs>true</skipITs>
     <long.run.tags>older-releases,variants,mutants</long.run.tags>
     <excludedGroups>slow,${long.run.tags}</excludedGroups>
+    <!-- Shows what a quick test prints only if the test fails. -->
+    <test.quiet>true</test.quiet>
     <!-- The timeout of every test. It only ends a hang, so it allows for a slow machine. -->
     <test.timeout>-Djunit.jupiter.execution.timeout.default=5m</test.timeout>
     <!-- A regular expression for the sources below dev/trimaran that are public API and appear in the Javadoc.
@@ -583,7 +585,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>${test.jvm.args}</argLine>
+          <argLine>${test.jvm.args} -Dtest.quiet=${test.quiet}</argLine>
           <forkCount>${test.jvms}</forkCount>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
