@@ -1,6 +1,5 @@
 package dev.trimaran.cli;
 
-import dev.trimaran.base.file.HeapFlags;
 import dev.trimaran.cli.backup.ClusterBackupCommand;
 import dev.trimaran.cli.cache.CacheCommand;
 import dev.trimaran.cli.cert.CertCommand;
@@ -42,7 +41,6 @@ import java.util.Set;
 import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
-import picocli.CommandLine.ParameterException;
 
 /** Builds the tree of subcommands, runs a command line, and maps errors to exit codes. */
 final class Cli {
@@ -109,7 +107,7 @@ final class Cli {
       return ExitCode.of(error).number();
     });
     command.setParameterExceptionHandler((failure, unused) -> {
-      output.error(usage(failure, List.of(args)));
+      output.error(UsageErrors.of(failure, List.of(args)));
       return ExitCode.USAGE.number();
     });
     command.setExecutionStrategy(parsed -> {
@@ -210,43 +208,9 @@ final class Cli {
     return command;
   }
 
-  private static TrimaranException usage(ParameterException failure, List<String> args) {
-    CommandLine command = failure.getCommandLine();
-    // The parser quotes unexpected arguments, and a URL among them may contain a password.
-    String message = String.valueOf(failure.getMessage()).replaceFirst("://.*@", "://***@");
-    List<String> suggestions = new ArrayList<>();
-    if (failure instanceof CommandLine.UnmatchedArgumentException unmatched) {
-      suggestions.addAll(unmatched.getSuggestions());
-    }
-    if (failure.getCause() instanceof InvalidPathException) {
-      return badFileName(message);
-    }
-    String help = command.getCommandSpec().qualifiedName() + " --help";
-    String hint =
-        suggestions.isEmpty()
-            ? help
-            : "did you mean " + String.join(" or ", suggestions) + "? " + help;
-    if (failure instanceof CommandLine.UnmatchedArgumentException
-        && !command.getSubcommands().isEmpty()) {
-      hint = "options follow the last subcommand; " + help;
-    }
-    String name = command.getCommandSpec().qualifiedName();
-    boolean startsNodes = name.matches("trimaran (up|demo|restore|stream restore|ring add)");
-    if (startsNodes && failure instanceof CommandLine.UnmatchedArgumentException) {
-      hint = HeapFlags.advice(name, args).orElse(hint);
-    }
-    return TrimaranException.usage(message, hint);
-  }
-
-  /** Returns the error for a file name that the locale's character set cannot represent. */
-  private static TrimaranException badFileName(String message) {
-    return TrimaranException.invalid(
-        "BAD_FILE_NAME", message, "set LC_ALL=C.UTF-8 in the environment");
-  }
-
   private TrimaranException unexpected(Exception failure) {
     if (failure instanceof InvalidPathException) {
-      return badFileName(String.valueOf(failure.getMessage()));
+      return UsageErrors.badFileName(String.valueOf(failure.getMessage()));
     }
     if (System.getenv("TRIMARAN_DEBUG") != null) {
       failure.printStackTrace(console.err());

@@ -41,6 +41,8 @@ final class Subcommands {
       sub subs subscription subscriptions group groups consumer consumers
       proj projection projections read-model read-models
       member members
+      user users account accounts
+      password passwd reset-password
       cert certs certificate certificates tls ssl pki
       rotate-ca rotate
       lease leases
@@ -146,7 +148,7 @@ final class Subcommands {
    * Returns whether the word abbreviates or extends the name, or differs from it by one added,
    * dropped, changed or transposed letter.
    */
-  private static boolean isMisspelling(String word, String name) {
+  static boolean isMisspelling(String word, String name) {
     int commonLength = Arrays.mismatch(word.toCharArray(), name.toCharArray());
     if (commonLength < 0 || commonLength == word.length() || commonLength == name.length()) {
       return word.length() > 1;

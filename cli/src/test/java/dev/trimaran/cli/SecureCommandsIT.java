@@ -67,6 +67,7 @@ class SecureCommandsIT {
 
     local("kv put k v", "OK");
     local("kv watch k --rev 1 --max-events 1", "PUT");
+    expect(cluster.attempt("kv get shop/"), "kv get shop/", 4, "add --prefix");
     local("kv lease grant 60", "60");
     local("cache set k v", "OK");
     local("ring show", "n3");
@@ -107,6 +108,7 @@ class SecureCommandsIT {
         "complete");
 
     assertBackupNeedsOneAddressAndOneFile(store, own);
+    assertUsersCanBeManaged(events + tls);
     assertPaddedPasswordsWork(store + tls, cache + tls, events + tls);
     String wrong = " --password-file " + Files.writeString(files.resolve("wrong"), "mistyped");
     remote("kv put k v" + store + tls + " --user root" + wrong, 6, "authentication failed");
@@ -123,6 +125,22 @@ class SecureCommandsIT {
     assertHandshakeErrors(commands, ca);
     softly.assertAll();
     assertThat(cluster.run("kv get k --print-value-only")).isEqualTo("w\n");
+  }
+
+  private void assertUsersCanBeManaged(String events) throws IOException {
+    Path first = Files.writeString(files.resolve("first"), "first secret\n");
+    Path second = Files.writeString(files.resolve("second"), "second secret\n");
+    String login = events + " --user invoices --password-file ";
+    String create = "stream user create invoices --group billing --new-password-file " + first;
+    local(create, "OK");
+    expect(cluster.attempt(create), create, 4, "already exists");
+    local("stream user list", "billing");
+    remote("stream read s" + login + first, 0, "T");
+    remote("stream user delete ops" + login + first, 6, "may not change users");
+    local("stream user password invoices --new-password-file " + second, "OK");
+    remote("stream read s" + login + second, 0, "T");
+    local("stream user delete invoices", "OK");
+    softly.assertThat(cluster.run("stream user list")).contains("admin").doesNotContain("invoices");
   }
 
   private void assertPaddedPasswordsWork(String store, String cache, String events)

@@ -36,7 +36,7 @@ public record Login(@Nullable String user, @Nullable Path passwordFile, String p
   }
 
   /** Returns the password's line of the file, or empty if no file was given. */
-  Optional<String> passwordFromFile() {
+  public Optional<String> passwordFromFile() {
     if (passwordFile == null) {
       return Optional.empty();
     }

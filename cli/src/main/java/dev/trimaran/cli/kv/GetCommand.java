@@ -35,7 +35,10 @@ public final class GetCommand extends ConsoleCommand {
   public void run() {
     EtcdMessage response = connection.connect().execute(EtcdCall.RANGE, options.request());
     if (options.range.isOneKey() && response.number("count") == 0 && !options.countOnly) {
-      throw TrimaranException.wrongState("NOT_FOUND", "there is no key " + options.range.key, "");
+      String key = String.valueOf(options.range.key);
+      String hint =
+          key.matches("(?s).*[/:.*]") ? "to read all keys with a prefix, add --prefix" : "";
+      throw TrimaranException.wrongState("NOT_FOUND", "there is no key " + key, hint);
     }
     output().result(KvResponses.read(response), out -> print(out, response));
   }

@@ -110,9 +110,12 @@ final class TxnText {
   }
 
   private static TrimaranException syntaxError(String message) {
+    boolean hasNoBreakSpace = message.chars().anyMatch(c -> c == 0xA0 || c == 0x202F);
     return TrimaranException.invalid(
         "BAD_TXN",
-        message,
+        hasNoBreakSpace
+            ? message + "; it has a no-break space, which does not separate words"
+            : message,
         "write a comparison as FIELD(\"key\") OPERATOR \"value\", where FIELD is mod, create,"
             + " version, value or lease and OPERATOR is =, !=, < or >; write an operation as put"
             + " KEY VALUE, get KEY or del KEY");

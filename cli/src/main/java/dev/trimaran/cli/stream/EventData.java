@@ -11,6 +11,7 @@ import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.exc.UnexpectedEndOfInputException;
 import tools.jackson.core.json.JsonFactory;
 
 /**
@@ -39,10 +40,21 @@ final class EventData {
       if (binary) {
         events.add(ByteString.copyFromUtf8(lines.get(i)));
       } else if (!lines.get(i).isBlank()) {
-        events.add(json(lines.get(i), "line " + (i + 1)));
+        events.add(jsonLine(lines.get(i), i + 1));
       }
     }
     return events;
+  }
+
+  private static ByteString jsonLine(String line, int number) {
+    Optional<String> error = syntaxError(line);
+    if (error.isPresent()) {
+      throw TrimaranException.invalid(
+          "NO_JSON",
+          "line " + number + " is not valid JSON: " + error.get(),
+          "--lines needs one complete JSON value on each line; jq -c '.[]' converts an array");
+    }
+    return ByteString.copyFromUtf8(line);
   }
 
   private static List<String> lines(InputStream in) throws IOException {
@@ -75,8 +87,14 @@ final class EventData {
       return parser.nextToken() == null
           ? Optional.empty()
           : Optional.of("another value follows the first");
+    } catch (UnexpectedEndOfInputException ignored) {
+      return Optional.of("the value is incomplete");
     } catch (JacksonException e) {
-      return Optional.of(e.getOriginalMessage());
+      // The parser's own message names its classes and settings.
+      return Optional.of(
+          "unexpected text near line %d, column %d"
+              .formatted(e.getLocation().getLineNr(), e.getLocation().getColumnNr())
+              .replace("line 1, ", ""));
     }
   }
 }

@@ -34,6 +34,7 @@ public final class StreamCommand {
             Subcommand.leaf("tombstone", () -> new StreamDeleteCommand.Tombstone()),
             Subcommand.leaf("forget", () -> new ForgetCommand()),
             Subcommand.leaf("keys", () -> new KeysCommand()),
+            UserCommand.tree(),
             Subcommand.leaf("scavenge", () -> new ScavengeCommand()),
             Subcommand.leaf("schema", () -> new SchemaCommand()),
             Subcommand.leaf("backup", () -> new BackupCommand()),

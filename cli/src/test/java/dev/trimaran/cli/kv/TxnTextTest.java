@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.admin.connection.kv.EtcdMessage;
 import dev.trimaran.client.failure.TrimaranException;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +31,13 @@ class TxnTextTest {
     assertThat(text(compare, "key")).isEqualTo("k");
     assertThat(compare.text("target")).isEqualTo(target);
     assertThat(compare.text("result")).isEqualTo(result);
+  }
+
+  @Test
+  void anErrorNamesANoBreakSpace() {
+    for (String line : List.of("put k\u00A0v", "put\u00A0k v")) {
+      assertThatThrownBy(() -> TxnText.operation(line)).hasMessageContaining("no-break space");
+    }
   }
 
   @Test

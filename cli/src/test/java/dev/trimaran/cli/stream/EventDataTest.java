@@ -46,6 +46,13 @@ class EventDataTest {
   }
 
   @Test
+  void anArrayOverSeveralLinesIsRejectedInPlainWords() {
+    assertThatThrownBy(() -> events("[\n{},\n{}\n]\n".getBytes(UTF_8)))
+        .hasMessageStartingWith("line 1 is not valid JSON: ")
+        .hasMessageNotContainingAny("Source", "Feature");
+  }
+
+  @Test
   void reportsTheLineNumberOfInvalidInput() {
     assertThatThrownBy(() -> events("{}\n\n{total: 12}\n".getBytes(UTF_8)))
         .isInstanceOf(TrimaranException.class)

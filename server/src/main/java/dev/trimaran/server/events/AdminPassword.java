@@ -67,8 +67,8 @@ final class AdminPassword {
       for (String login : access.usersWithOtherPassword()) {
         LOG.warn(
             "events.{}-password has no effect, because the event store has stored another password"
-                + " for that user. Remove the setting, or reset the stored password; see"
-                + " docs/events/administration.md",
+                + " for that user. Remove the setting, or change the stored password with"
+                + " trimaran stream user password",
             login);
       }
       if (config.requiresPasswordChange() && access.hasDefaultPassword()) {

@@ -98,6 +98,8 @@ final class RestartTest {
           assertThat(client.ask("ACL LOAD")).isEqualTo("+OK");
           assertThat(client.ask("AUTH two x")).startsWith("-WRONGPASS");
           assertThat(client.ask("AUTH one x")).startsWith("-WRONGPASS");
+          Files.writeString(directory.resolve("users.acl"), "user three on\u00A0nopass\n");
+          assertThat(client.ask("ACL LOAD")).contains("no-break space");
           Files.writeString(
               directory.resolve("users.acl"), "user three on\r\nuser four ~* +nope\n");
           assertThat(client.ask("ACL LOAD")).startsWith("-ERR users.acl:2: +nope: ");

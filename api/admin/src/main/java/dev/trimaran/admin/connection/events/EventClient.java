@@ -27,6 +27,7 @@ import dev.trimaran.events.client.subjects.ForgetReq;
 import dev.trimaran.events.client.subjects.ImportResp;
 import dev.trimaran.events.client.subjects.SubjectKey;
 import dev.trimaran.events.client.subjects.SubjectsGrpc;
+import dev.trimaran.events.client.users.UsersGrpc;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
@@ -180,6 +181,12 @@ public final class EventClient {
    */
   public PersistentSubscriptionsGrpc.PersistentSubscriptionsBlockingStub groups() {
     return PersistentSubscriptionsGrpc.newBlockingStub(channel)
+        .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /** Returns the gRPC stub for managing users. */
+  public UsersGrpc.UsersBlockingStub users() {
+    return UsersGrpc.newBlockingStub(channel)
         .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
   }
 

@@ -180,6 +180,7 @@ public final class EventConnection {
     String text = String.valueOf(status.getDescription());
     if (kind.startsWith("stream-")
         || kind.startsWith("persistent-subscription-")
+        || kind.startsWith("user-")
         || kind.equals("scavenge-not-found")) {
       return TrimaranException.wrongState(errorCode(kind), text, "");
     }

@@ -1,6 +1,5 @@
 package dev.trimaran.cache.node.shell;
 
-import java.io.File;
 import dev.trimaran.cache.core.commands.acl.Users;
 import dev.trimaran.cache.core.commands.settings.ParameterType;
 import dev.trimaran.cache.core.commands.settings.Settings;
@@ -13,6 +12,7 @@ import dev.trimaran.cache.node.model.LogGrowth;
 import dev.trimaran.cache.node.model.SavePoint;
 import dev.trimaran.cache.node.model.SyncPolicy;
 import dev.trimaran.cache.node.persistence.Persistence;
+import java.io.File;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;

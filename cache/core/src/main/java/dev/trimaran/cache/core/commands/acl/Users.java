@@ -133,15 +133,17 @@ public final class Users {
 
   private User parseUser(String line, int number) {
     List<String> words = Rules.joinSelectors(List.of(line.split("[ \t]+")));
+    boolean hasNoBreakSpace = line.chars().anyMatch(c -> c == 0xA0 || c == 0x202F);
+    String note = hasNoBreakSpace ? " (a no-break space does not separate words)" : "";
     if (words.size() < 2 || !words.getFirst().equals("user")) {
-      throw malformed(number, "should start with user keyword followed by the username");
+      throw malformed(number, "should start with user keyword followed by the username" + note);
     }
     User user = new User(words.get(1), table);
     for (String rule : words.subList(2, words.size())) {
       try {
         user.apply(rule);
       } catch (IllegalArgumentException e) {
-        throw malformed(number, rule + ": " + e.getMessage());
+        throw malformed(number, rule + ": " + e.getMessage() + note);
       }
     }
     return user;
