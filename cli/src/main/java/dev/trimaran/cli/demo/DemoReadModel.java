@@ -1,6 +1,7 @@
 package dev.trimaran.cli.demo;
 
 import dev.trimaran.admin.demo.DemoOrders;
+import dev.trimaran.base.file.Platform;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.projection.JdbcDatabase;
 import dev.trimaran.events.toolkit.projection.Projector;
@@ -23,8 +24,11 @@ final class DemoReadModel implements AutoCloseable {
 
   DemoReadModel(EventLog log, Path directory) {
     // SQLite's driver unpacks its native library into a temporary directory and does not delete it.
-    // Point the driver at the demo's directory, which is deleted when the demo exits.
-    System.setProperty("org.sqlite.tmpdir", directory.toString());
+    // Point the driver at the demo's directory, which is deleted when the demo exits. Windows
+    // could not delete the directory while the library is loaded.
+    if (!Platform.isWindows()) {
+      System.setProperty("org.sqlite.tmpdir", directory.toString());
+    }
     var database = new JdbcDatabase("jdbc:sqlite:" + directory.resolve("orders.db"));
     thread =
         Thread.ofPlatform().daemon().start(() -> run(Projector.of(log, JsonEvents.of(), database)));
