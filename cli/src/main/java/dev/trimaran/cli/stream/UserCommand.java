@@ -78,7 +78,7 @@ final class UserCommand {
       footer = {
         "",
         "Example:",
-        "  trimaran stream user create billing --new-password-file secret --group finance"
+        "  trimaran stream user create billing --new-password-file secret --group pay"
       })
   private static final class Create extends WithPassword {
 
