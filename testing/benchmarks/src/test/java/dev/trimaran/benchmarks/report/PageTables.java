@@ -5,9 +5,8 @@ import static dev.trimaran.benchmarks.report.Phase.WARM;
 import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -47,34 +46,24 @@ record PageTables(Results results) {
   private static final String CLUSTER_SET = "SET 64 B, pipeline 16, RF 2";
   private static final List<Headline> HEADLINES =
       List.of(
-          new Headline("Lock and unlock, three embedded members", "api-lock", LOCK, COLD),
-          new Headline("Lock and unlock, a client of three servers", "locks", LOCK, COLD),
           new Headline(
               "Key-value reads, 100 clients", "kv", "linearizable read, 100 clients", WARM),
           new Headline("Key-value puts, 100 clients", "kv", "put, 100 clients", WARM),
-          new Headline("Key-value puts, 1 client", "kv", "put, 1 client", WARM),
           new Headline("Key-value puts, 1 client", "kv", "put, 1 client", COLD),
-          new Headline("Memory of a key-value node", "kv", "one warm node: memory", WARM),
           new Headline("Pipelined `SET` in a cache cluster", "cache-cluster", CLUSTER_SET, WARM),
-          new Headline("Pipelined `SET` in a cache cluster", "cache-cluster", CLUSTER_SET, COLD),
+          new Headline(
+              "Memory of a cache server with 100,000 keys",
+              "cache",
+              "100,000 small keys, after all rows: memory",
+              WARM),
           new Headline("Hits in the embedded cache, 4 threads", "embedded", "hit, 4 threads", WARM),
           new Headline(
               "Event appends on one node, 64 clients",
               "events",
               "append 1 event, 64 clients",
-              WARM));
-
-  private record SystemSuites(String name, List<String> suites) {}
-
-  private static final List<SystemSuites> SYSTEMS =
-      List.of(
-          new SystemSuites("the key-value store", List.of("kv", "kv-5", "kv-operations")),
-          new SystemSuites("the cache server", List.of("cache", "cache-cluster", "commands")),
-          new SystemSuites("the embedded cache", List.of("embedded")),
-          new SystemSuites("Spring's caches", List.of("spring", "spring-server")),
-          new SystemSuites(
-              "the event store", List.of("events", "event-operations", "events-postgres")),
-          new SystemSuites("the Java API", List.of("api", "api-lock")));
+              WARM),
+          new Headline(
+              "Event appends on one node, 1 client", "events", "append 1 event, 1 client", WARM));
 
   private record Column(String title, Function<Comparison, String> cell) {}
 
@@ -116,26 +105,7 @@ record PageTables(Results results) {
               .orElseThrow();
       out.append(headline(headline.title(), suite, first, headline.phase()));
     }
-    SYSTEMS.forEach(system -> out.append(worstRow(system)));
     return out.toString();
-  }
-
-  /** Returns the headline of the warm throughput that has the lowest ratio in a system's suites. */
-  private String worstRow(SystemSuites system) {
-    record Candidate(SuiteResult suite, Comparison row, double ratio) {}
-    List<Candidate> candidates = new ArrayList<>();
-    for (String name : system.suites()) {
-      SuiteResult suite = suite(name);
-      for (Comparison row : suite.comparisons()) {
-        Spread warm = row.ratios().get(WARM);
-        if (warm != null && row.metric() == Metric.PER_SECOND) {
-          candidates.add(new Candidate(suite, row, warm.median()));
-        }
-      }
-    }
-    Candidate worst = Collections.min(candidates, Comparator.comparingDouble(Candidate::ratio));
-    String title = "Worst for " + system.name() + ": " + worst.row().label();
-    return headline(title, worst.suite(), worst.row(), WARM);
   }
 
   private static String headline(String title, SuiteResult suite, Comparison row, Phase phase) {
@@ -146,7 +116,8 @@ record PageTables(Results results) {
             title,
             phase == WARM ? "Warm" : phase.label(suite.firstSeconds()),
             product(suite, row.baseline()),
-            suite.ratioText(row, phase)
+            String.format(Locale.ROOT, "%.2g", ratio.median())
+                + (suite.ratioText(row, phase).equals(ratio.text()) ? "" : " *")
                 + (ratio.count() == 1 ? ", 1 pair" : "")
                 + (isUnclear ? ", no clear difference" : "")));
   }

@@ -20,6 +20,7 @@ import tools.jackson.databind.json.JsonMapper;
 class PerformancePageTest {
   private static final Path ROOT = Path.of("../..");
   private static final Path RUN = ROOT.resolve("testing/benchmarks/results.json");
+  private static final String OPERATIONS = "docs/internals/operation-benchmarks.md";
   private static final Set<Metric> UNPUBLISHED =
       Set.of(Metric.REQUESTS, Metric.ERRORS, Metric.CLIENT_CPU);
   private static final MathContext PRECISION = new MathContext(5);
@@ -33,9 +34,14 @@ class PerformancePageTest {
     Results results = withOneResultPerWorkload(Results.read(List.of(RUN)));
     Map<String, String> files =
         Map.of(
-            "README.md", updated("README.md", results),
-            "docs/performance.md", updated("docs/performance.md", results),
-            "docs/images/benchmarks.svg", Chart.of(results));
+            "README.md",
+            updated("README.md", results),
+            "docs/performance.md",
+            updated("docs/performance.md", results),
+            OPERATIONS,
+            updated(OPERATIONS, results),
+            "docs/images/benchmarks.svg",
+            Chart.of(results));
     for (var file : files.entrySet()) {
       Path path = ROOT.resolve(file.getKey());
       if (newRun != null) {
