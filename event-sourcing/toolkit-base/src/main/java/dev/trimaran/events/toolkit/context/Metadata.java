@@ -27,6 +27,14 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>An erasure does not remove metadata, so store opaque IDs instead of personal data.
+ *
+ * <p>The limits are 32 keys and 2,048 bytes, and keys that start with {@code $} are reserved. A
+ * process's commands, rejections and deadlines have the metadata of the input that caused them,
+ * also after a restart. In a subscription, use {@code Metadata.of(event)}. To continue on another
+ * thread, pass it {@link #current}, and use {@code call} there.
+ *
+ * <p>Metadata that other clients write is passed on only if it has the toolkit's format. An outbox
+ * effect has no metadata, so put the entries that its receiver needs in the payload.
  */
 public final class Metadata implements ContextScope {
 

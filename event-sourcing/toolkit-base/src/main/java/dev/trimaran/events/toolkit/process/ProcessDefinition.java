@@ -28,6 +28,16 @@ import org.jspecify.annotations.Nullable;
  *     .follows(Paid.class, Paid::order)
  *     .commands(OrderCommand.class, ORDER)
  * }</pre>
+ *
+ * <p>A command's events are written exactly once, even after a retry or a reset. A command that was
+ * rejected or produced no events can run again after a crash or a failover. Any exception from the
+ * command's decider is a rejection, even if it reports a failed call to another service; only a
+ * programming error makes the process stuck. If the process throws on {@code Refused}, a retry
+ * delivers the same rejection. With personal data, the rejection is not stored, so a retry after a
+ * restart executes the command again.
+ *
+ * <p>A deadline can overtake an event only if the application's clock is ahead of the log's, or if
+ * the event's commit spans the deadline.
  */
 public final class ProcessDefinition<S, E> {
 
@@ -129,9 +139,9 @@ public final class ProcessDefinition<S, E> {
    * affect values that are already stored.
    *
    * <p>{@code EventStore.forget} erases such a value together with the other values of the same
-   * decision, and the process then {@linkplain ProcessListener#erased ends}. Process IDs and the
-   * names of streams and deadlines are not erased. A decision that names two subjects makes its
-   * process stuck.
+   * decision, and the process then finishes the commands of its other steps and {@linkplain
+   * ProcessListener#erased ends}. Process IDs and the names of streams and deadlines are not
+   * erased. A decision that names two subjects makes its process stuck.
    */
   public <T> ProcessDefinition<S, E> subject(Class<T> type, Function<T, @Nullable String> subject) {
     ProcessDefinition<S, E> copy = since(json -> json.subject(type, subject));

@@ -118,9 +118,13 @@ public final class JsonEvents implements EventSerializer {
    * background audit of 100 events per second finds the others, but decisions can miss events until
    * then.
    *
+   * <p>Concurrent decisions wait for the first one. To build the index before you accept requests,
+   * call {@code store.state} with any tag.
+   *
    * <p>Once the log has 1,000 tagged events, the audit's result is stored in streams whose names
    * start with {@code handler::tags}. Without permission to write those streams and their metadata,
    * each start repeats the audit, and a decision over a late tag may read all events of its type.
+   * Do not truncate or limit those streams.
    *
    * <p>The result covers the streams that the application's user may read, so also increase the
    * version when that user gains access to old streams. Users who have different permissions and no

@@ -40,6 +40,15 @@ import org.jspecify.annotations.Nullable;
  * If a release before 0.6.0 saved it, it is found only if its schema has one of the three previous
  * snapshot versions, or occurs among the eight snapshots on either side of the stream's first
  * remaining event. If no snapshot is found, the state is built from the remaining events.
+ *
+ * <p>A state that exceeds the size limit of an event gets a warning instead of a snapshot. In a
+ * transaction, only a command that appends events saves one. Queries and projections do not use
+ * snapshots, and neither does {@code stateAt}, unless the stream is truncated.
+ *
+ * <p>The application must be allowed to read and write two more streams, which must not be deleted
+ * or limited while their stream exists. {@code snapshot-ids-STREAM} indexes command IDs, with about
+ * 200 bytes for each event of a command that has an ID. {@code snapshot-keys-STREAM} holds the keys
+ * of snapshots with several data subjects; erasing any of the subjects erases such a snapshot.
  */
 public final class Snapshots {
 

@@ -9,7 +9,7 @@ import java.time.Duration;
  *     events of stuck streams or processes are not included. A stream or process that is catching
  *     up after a retry counts as one event, and so do all events behind held deadlines together
  * @param overdueDeadlines the number of deadlines that are due and have not been handled, except
- *     the deadlines of stuck processes
+ *     the deadlines of stuck processes. It can be briefly too low when many fall due at once
  * @param age how long the oldest input has waited: an event since it was recorded, or a deadline
  *     since it was due. The failed input of a stuck stream or process is included. The age is zero
  *     if no input waits
