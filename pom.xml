@@ -586,6 +586,10 @@
         <version>3.6.1</version>
         <configuration>
           <argLine>${test.jvm.args} -Dtest.quiet=${test.quiet}</argLine>
+          <statelessTestsetInfoReporter
+              implementation="org.apache.maven.plugin.surefire.extensions.SurefireStatelessTestsetInfoReporter">
+            <disable>${test.quiet}</disable>
+          </statelessTestsetInfoReporter>
           <forkCount>${test.jvms}</forkCount>
           <trimStackTrace>false</trimStackTrace>
         </configuration>

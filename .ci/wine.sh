@@ -7,7 +7,7 @@ export WINEDLLOVERRIDES='mscoree,mshtml=' # Wine would offer to download .NET an
 
 # Starts Wine's background programs, which would otherwise keep the output of the first command open.
 start_wine() {
-  [ -x /usr/lib/wine/wine64 ] && [ -e "$windows_jdk/bin/java.exe" ] || fail "run .ci/install --long first"
+  [[ -x /usr/lib/wine/wine64 && -e $windows_jdk/bin/java.exe ]] || fail "run .ci/install --long first"
   mkdir -p "$WINEPREFIX"
   /usr/lib/wine/wineserver -p >/dev/null 2>&1 </dev/null || true
   wine reg add 'HKCU\Software\Wine' /v Version /d win10 /f >/dev/null 2>&1 </dev/null

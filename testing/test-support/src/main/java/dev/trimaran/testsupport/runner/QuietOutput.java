@@ -1,5 +1,8 @@
 package dev.trimaran.testsupport.runner;
 
+import java.util.logging.ConsoleHandler;
+import java.util.logging.Handler;
+import java.util.logging.Logger;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.OutputStream;
@@ -40,15 +43,24 @@ public final class QuietOutput implements TestExecutionListener {
       var held = new PrintStream(tail, true, UTF_8);
       System.setOut(held);
       System.setErr(held);
+      // A handler that was created while the tests were discovered has kept the original stream.
+      Logger root = Logger.getLogger("");
+      for (Handler handler : root.getHandlers()) {
+        if (handler instanceof ConsoleHandler) {
+          root.removeHandler(handler);
+          root.addHandler(new ConsoleHandler());
+        }
+      }
     }
   }
 
   @Override
   public void executionFinished(TestIdentifier test, TestExecutionResult result) {
     String output = tail.take();
-    if (result.getStatus() == TestExecutionResult.Status.FAILED && !output.isEmpty()) {
+    if (result.getStatus() == TestExecutionResult.Status.FAILED && isEnabled) {
       err.println("Output of the failed test " + test.getUniqueId() + ":");
       err.println(output);
+      result.getThrowable().ifPresent(failure -> failure.printStackTrace(err));
     }
   }
 

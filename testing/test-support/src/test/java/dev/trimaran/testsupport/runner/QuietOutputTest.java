@@ -42,7 +42,7 @@ class QuietOutputTest {
       System.setErr(err);
     }
     assertThat(printed.toString(UTF_8).replace("xx", ""))
-        .contains("fails()", "the cause")
+        .contains("fails()", "the cause", "IllegalStateException")
         .doesNotContain("an expected warning", "too early");
   }
 }
