@@ -91,10 +91,10 @@ final class EventData {
       return Optional.of("the value is incomplete");
     } catch (JacksonException e) {
       // The parser's own message names its classes and settings.
+      int line = e.getLocation().getLineNr();
+      String column = "column " + e.getLocation().getColumnNr();
       return Optional.of(
-          "unexpected text near line %d, column %d"
-              .formatted(e.getLocation().getLineNr(), e.getLocation().getColumnNr())
-              .replace("line 1, ", ""));
+          "unexpected text near " + (line > 1 ? "line " + line + ", " : "") + column);
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.trimaran.raft.typed;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.io.loopback.FreePorts;
@@ -111,7 +112,7 @@ class SeatsIT {
 
   private void received(int id, String[] words) {
     switch (words[0]) {
-      case "answer" -> pending.get(words[1]).complete(words[2]);
+      case "answer" -> requireNonNull(pending.get(words[1])).complete(words[2]);
       case "expired" ->
           expiries.putIfAbsent(
               new Expiry(words[1], Long.parseLong(words[2])), position.incrementAndGet());
@@ -129,7 +130,7 @@ class SeatsIT {
         "r%s %s %s %s".formatted(invoked, request.kind(), request.seat(), request.customer());
     for (int attempt = 0; !answer.isDone() && !processes.isEmpty(); attempt++) {
       repeats.addAndGet(Math.min(attempt, 1));
-      inputs.get(1 + random.nextInt(3)).println(line);
+      requireNonNull(inputs.get(1 + random.nextInt(3))).println(line);
       // Some timeouts are so short that the first attempt is still running.
       answer
           .copy()
@@ -175,7 +176,7 @@ class SeatsIT {
       Await.until("the clients make progress", () -> history.size() > calls + 300);
       int victim =
           Await.value("a leader", () -> Optional.of(leader.getAndSet(0)).filter(id -> id > 0));
-      processes.get(victim).destroyForcibly().waitFor();
+      requireNonNull(processes.get(victim)).destroyForcibly().waitFor();
       start(victim);
     }
     isOver = true;

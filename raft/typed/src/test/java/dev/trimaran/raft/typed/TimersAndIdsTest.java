@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -206,11 +207,19 @@ class TimersAndIdsTest {
     var id = new LogEntry.Id(new UUID(1, 2), 3, LIMITS);
     entry = new LogEntry(5, false, id, command).encode();
     assertThat(HexFormat.of().formatHex(entry))
-        .isEqualTo("02%016x0001%016x%016x%016x64e80701226122".formatted(5, 1, 2, 3));
+        .isEqualTo(
+            String.format(Locale.ROOT, "02%016x0001%016x%016x%016x64e80701226122", 5, 1, 2, 3));
     plain.apply(2, 1, entry);
     assertThat(HexFormat.of().formatHex(snapshot(plain)))
         .startsWith(
-            "02%016x%016x01%016x%016x%016x%016x00000006015b2261225d017b"
-                .formatted(5, 0, 1, 2, 5, 3));
+            String.format(
+                Locale.ROOT,
+                "02%016x%016x01%016x%016x%016x%016x00000006015b2261225d017b",
+                5,
+                0,
+                1,
+                2,
+                5,
+                3));
   }
 }
