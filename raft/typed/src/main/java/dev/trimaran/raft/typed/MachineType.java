@@ -153,8 +153,10 @@ record MachineType<M extends TypedMachine<C, R>, C, R>(
         && fired.time().equals(due.time())
         && Arrays.equals(fired.command(), due.command())) {
       throw new IllegalStateException(
-          "nextTimer returns the same %s after it has fired; let the command remove its timer, and give timers with equal times different commands"
-              .formatted(timer.command().getClass().getSimpleName()));
+          "nextTimer returns the same "
+              + timer.command().getClass().getSimpleName()
+              + " after it has fired; let the command remove its timer, and give timers with"
+              + " equal times different commands");
     }
     return due;
   }

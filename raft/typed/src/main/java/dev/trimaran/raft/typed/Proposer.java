@@ -73,8 +73,9 @@ record Proposer<C, R>(
       case Outcome.Rejected.TOO_MANY_IDS ->
           throw new RaftException(
               RaftException.Reason.OVERLOADED,
-              "the command had no effect, because recent IDs and their results fill the %s bytes for them; retry later, or see NodeOptions.withIdRetention"
-                  .formatted(limits.maxBytes()));
+              "the command had no effect, because recent IDs and their results fill the "
+                  + limits.maxBytes()
+                  + " bytes for them; retry later, or see NodeOptions.withIdRetention");
     };
   }
 }

@@ -22,7 +22,8 @@ import picocli.CommandLine.Spec;
     description = {
       "Injects faults into a cache cluster while it grows and shrinks.",
       "Kills, pauses and partitions nodes while the cluster grows from three nodes to five,"
-          + " changes its replication factor twice, and shrinks back to three. Then checks that no acknowledged write was lost."
+          + " changes its replication factor twice, and shrinks back to three. Then"
+          + " checks that no acknowledged write was lost."
     },
     footer = {"", "Example:", "  trimaran chaos cache --faults kill,cut --seconds 120"})
 final class CacheCommand implements Callable<Integer> {

@@ -58,7 +58,7 @@ class SilentConnectionTest implements TcpBus.Receiver {
   @Test
   void aDialerReplacesAConnectionOnlyAfterReceiptsHaveStopped() throws IOException {
     bus.limitStalls(20);
-    try (var server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+    try (var server = new ServerSocket(FreePorts.pick(), 1, InetAddress.getByName("127.0.0.1"))) {
       Runnable send =
           () -> {
             bus.send("127.0.0.1:" + server.getLocalPort(), Bus.Channel.CONTROL, FRAME);
