@@ -15,10 +15,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,6 +50,23 @@ class EmbeddedLifeTest {
       try (var log = EmbeddedEvents.start(directory)) {
         assertThat(log.read(Read.stream("s-1")).events()).hasSize(run);
         log.append(one());
+      }
+    }
+  }
+
+  /** Before Java 24, this can deadlock if the server shares gRPC's timer. */
+  @Test
+  @Tag("jdk")
+  @Tag("slow")
+  void servesManyVirtualThreads() throws Exception {
+    try (var log = EmbeddedEvents.start(directory)) {
+      log.append(one());
+      Callable<Integer> read = () -> log.read(Read.stream("s-1").upToDate()).events().size();
+      var threads = Executors.newVirtualThreadPerTaskExecutor();
+      for (int round = 0; round < 4_000; round++) {
+        for (var result : threads.invokeAll(Collections.nCopies(50, read))) {
+          assertThat(result.get()).isOne();
+        }
       }
     }
   }
