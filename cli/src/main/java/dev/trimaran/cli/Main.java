@@ -23,7 +23,10 @@ public final class Main {
 
   public static void main(String[] args) throws InterruptedException {
     // Windows has no shell that could wait before it ends a fault.
-    Thread.sleep(1000L * Long.getLong("trimaran.delay-seconds", 0));
+    long delaySeconds = Long.getLong("trimaran.delay-seconds", 0);
+    if (delaySeconds > 0) {
+      Thread.sleep(1000 * delaySeconds);
+    }
     int exit = run(args);
     // Prefer Runtime.halt to System.exit, which loads a logger and therefore takes longer than a
     // typical request. However, halt skips shutdown hooks. Debugging tools and the databases that
