@@ -24,7 +24,7 @@ public final class MyStore implements EventStorage {
 
   private void index(StoredEvent event) {
     all.add(event);
-    streams.computeIfAbsent(event.stream(), unused -> new ArrayList<>()).add(event);
+    streams.computeIfAbsent(event.stream(), name -> new ArrayList<>()).add(event);
     byId.put(event.id(), event);
   }
 
