@@ -97,8 +97,9 @@ final class UsersTest {
     assertThat(password(configured, "ops")).isEqualTo(PasswordHash.DUMMY);
 
     configured.storeReplacedPasswords();
-    assertThat(configured.withOtherPassword()).containsExactly("admin");
+    assertThat(configured.withOtherPassword()).isEmpty();
     assertThat(users(Map.of("admin", "own")).withOtherPassword()).isEmpty();
+    assertThat(users(Map.of("admin", "changed")).withOtherPassword()).containsExactly("admin");
     assertThat(password(plain, "ops")).isEqualTo(PasswordHash.DUMMY);
     users(Map.of("ops", "later")).storeReplacedPasswords();
     assertThat(password(plain, "ops")).isNotEqualTo(PasswordHash.DUMMY);
