@@ -21,6 +21,7 @@ import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.objectweb.asm.ClassVisitor;
 import org.slf4j.LoggerFactory;
 
 /** The Trimaran libraries that are needed to compile and grade an exercise. */
@@ -36,6 +37,7 @@ final class Libraries {
           Decider.class,
           Shrinker.class,
           Checker.class,
+          ClassVisitor.class,
           LoggerFactory.class);
 
   private Libraries() {}
