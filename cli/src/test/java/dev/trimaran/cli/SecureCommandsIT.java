@@ -137,7 +137,8 @@ class SecureCommandsIT {
     local("stream user list", "billing");
     remote("stream read s" + login + first, 0, "T");
     remote("stream user delete ops" + login + first, 6, "may not change users");
-    local("stream user password invoices --new-password-file " + second, "OK");
+    Path padded = Files.writeString(files.resolve("second-padded"), "second secret \r\n");
+    local("stream user password invoices --new-password-file " + padded, "OK");
     remote("stream read s" + login + second, 0, "T");
     local("stream user delete invoices", "OK");
     softly.assertThat(cluster.run("stream user list")).contains("admin").doesNotContain("invoices");

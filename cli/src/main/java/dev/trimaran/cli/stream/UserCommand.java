@@ -64,11 +64,13 @@ final class UserCommand {
         names = "--new-password-file",
         required = true,
         paramLabel = "FILE",
-        description = "File whose first line is the user's new password.")
+        description =
+            "File whose first line is the user's new password. White space around the password is"
+                + " ignored.")
     @Nullable Path file;
 
     String password() {
-      return new Login(null, file, "--new-").passwordFromFile().orElseThrow();
+      return new Login(null, file, "--new-").passwordFromFile().orElseThrow().strip();
     }
   }
 
