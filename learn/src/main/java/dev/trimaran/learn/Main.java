@@ -51,6 +51,7 @@ public final class Main {
     // keep printing after the verdict.
     System.setOut(new PrintStream(OutputStream.nullOutputStream(), false, UTF_8));
     System.setErr(System.out);
+    Thread.currentThread().setUncaughtExceptionHandler((thread, e) -> e.printStackTrace(err));
     int first = args.length > 0 && args[0].equals("learn") ? 1 : 0; // The launchers pass that word.
     System.exit(run(out, err, Arrays.copyOfRange(args, first, args.length)));
   }

@@ -5,13 +5,12 @@ import static java.util.Objects.requireNonNull;
 
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /**
  * Runs a test step on its own thread, under a watchdog that detects endless loops. Java cannot stop
@@ -34,6 +33,9 @@ public final class Grader {
   private static final int MAX_BLOCKED_POLLS = 20;
 
   private static final long POLL_MILLIS = 200;
+
+  /** Initialized in advance, because a class whose initialization meets a full heap is unusable. */
+  private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
   private Grader() {}
 
@@ -111,9 +113,11 @@ public final class Grader {
     int waiting = 0;
     while (true) {
       try {
-        return task.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
-      } catch (TimeoutException ignored) {
-        long used = ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.threadId());
+        thread.join(POLL_MILLIS);
+        if (task.isDone()) {
+          return task.get();
+        }
+        long used = THREADS.getThreadCpuTime(thread.threadId());
         if (attempt.progress() != seen) {
           seen = attempt.progress();
           since = used;
@@ -124,8 +128,7 @@ public final class Grader {
           return failed(attempt, new Violation(CodeRules.ENDS, detail), Story.silent());
         }
       } catch (OutOfMemoryError ignored) {
-        // Wait for the learner's thread, which will also run out of memory and then free the heap.
-        thread.join(POLL_MILLIS);
+        // The learner's thread will also run out of memory, and then free the heap.
       }
     }
   }
