@@ -88,7 +88,8 @@ class MemoryOracleIT {
         Await.pause(Duration.ofMillis(500)); // A client can notice an exit before this process.
         String outcome = (failed.process().isAlive() ? "FAILED " : "EXITED ") + title;
         System.out.println(outcome);
-        throw new AssertionError(outcome + "\n" + memory + "\n" + failed.process().tail(), e);
+        throw new AssertionError(
+            outcome + ": " + e + "\n" + memory + "\n" + failed.process().tail(), e);
       }
     }
   }

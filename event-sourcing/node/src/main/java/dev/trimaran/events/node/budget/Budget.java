@@ -66,6 +66,10 @@ public final class Budget {
     return limitBytes() - usedBytes.get();
   }
 
+  long usedBytes() {
+    return usedBytes.get();
+  }
+
   /** Returns the unused bytes that no other stage has taken. */
   long freeBytes() {
     return Math.min(unusedBytes(), pool.availableBytes());
@@ -112,11 +116,20 @@ public final class Budget {
   boolean tryReserve(Reservation claim, long bytes) {
     long total = claim.bytes() + bytes;
     if (isFullFor(total, claim.bytes())
-        || (total > MemoryPool.SMALL_BYTES && bytes > pool.availableBytes())) {
+        || (total > MemoryPool.SMALL_BYTES && bytes + marginBytes(claim) > pool.availableBytes())) {
       pool.countDenial();
       return false;
     }
     return claim.tryReserve(bytes);
+  }
+
+  /**
+   * Pages and copies can wait, but parsed events and Raft's entries cannot. While large appends are
+   * being written, the claims that can wait therefore leave as much free as they hold.
+   */
+  private long marginBytes(Reservation claim) {
+    boolean canWait = part == Part.EVENT_PAGES || part == Part.EVENT_WRITES;
+    return canWait && pool.largeBytes() > 0 ? usedBytes.get() - claim.bytes() : 0;
   }
 
   /**

@@ -85,7 +85,7 @@ public final class CallMemory {
   }
 
   public PendingAppend newAppend() {
-    return new PendingAppend(received, writes);
+    return new PendingAppend(received, writes, pages);
   }
 
   /** Returns whether a client that already has appends in progress should wait for them. */

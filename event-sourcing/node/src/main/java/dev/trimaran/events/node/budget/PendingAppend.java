@@ -11,7 +11,8 @@ import java.util.function.Supplier;
 /**
  * The memory of one append, from its first event until its result. An append needs three copies:
  * its events, the encoded command, and Raft's entry. Events are accepted only while the other two
- * copies would fit as well, so the append that was accepted last can always be written.
+ * copies would fit once the current reads and writes have ended, so the append that was accepted
+ * last can always be written.
  */
 public final class PendingAppend {
 
@@ -27,6 +28,7 @@ public final class PendingAppend {
 
   private final Budget received;
   private final Budget writes;
+  private final Budget pages;
   private final Claim events;
   private long encodedBytes;
 
@@ -36,9 +38,10 @@ public final class PendingAppend {
   private volatile boolean isWriting;
   private CompletableFuture<?> submitted = DONE;
 
-  PendingAppend(Budget received, Budget writes) {
+  PendingAppend(Budget received, Budget writes, Budget pages) {
     this.received = received;
     this.writes = writes;
+    this.pages = pages;
     this.events = received.newClaim();
   }
 
@@ -60,7 +63,8 @@ public final class PendingAppend {
       return;
     }
     long needed = heapBytes + 2 * HeapSizes.ofArray(encodedBytes);
-    if (encodedBytes > MemoryPool.SMALL_BYTES && needed > received.obtainableBytes()) {
+    if (encodedBytes > MemoryPool.SMALL_BYTES
+        && needed > received.obtainableBytes() + writes.usedBytes() + pages.usedBytes()) {
       throw received.busy(events.bytes() + needed);
     }
     long spare = Math.min(MAX_SPARE_BYTES, events.bytes() / 2);

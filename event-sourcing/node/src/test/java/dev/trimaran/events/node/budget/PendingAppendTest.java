@@ -31,6 +31,34 @@ final class PendingAppendTest {
   }
 
   @Test
+  void waitsForAReadThatHoldsTheMemoryForItsCopies() {
+    Claim page = memory.pages().newClaim();
+    page.add(calls.availableBytes() - 500_000);
+    PendingAppend append = memory.newAppend();
+    append.reserve(400_000);
+    CompletableFuture<String> result =
+        append.write(() -> CompletableFuture.completedFuture("written"));
+    assertThat(result).isNotDone();
+    page.close();
+    assertThat(result.join()).isEqualTo("written");
+  }
+
+  @Test
+  void readsLeaveMemoryForFurtherEventsWhileALargeAppendIsBeingWritten() {
+    memory.pages().newClaim().add(400_000);
+    PendingAppend first = memory.newAppend();
+    first.reserve(400_000);
+    var write = new CompletableFuture<String>();
+    CompletableFuture<String> result = first.write(() -> write);
+    account.pool(Purpose.KV_CALLS).add(calls.availableBytes() - 700_000);
+
+    assertThat(memory.pages().newClaim().tryReserve(400_000)).isFalse();
+    memory.newAppend().reserve(400_000);
+    write.complete("written");
+    assertThat(result).isCompletedWithValue("written");
+  }
+
+  @Test
   void aCanceledAppendHoldsItsMemoryUntilItsWriteCompletes() {
     PendingAppend append = memory.newAppend();
     append.reserve(100_000);
