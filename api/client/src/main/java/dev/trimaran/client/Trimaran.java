@@ -27,6 +27,16 @@ import java.util.Objects;
  * <p>The client connects to each system when that is first used. Calls block, have a timeout, and
  * fail with {@link dev.trimaran.client.failure.TrimaranException}. Later releases may add methods
  * to this interface and to the interfaces that it returns.
+ *
+ * <p>The client, the toolkit and embedded members work in a shaded jar, even if its files in {@code
+ * META-INF/services} are not merged. Do not use {@code minimizeJar}, because gRPC loads classes by
+ * name. Without {@code Multi-Release: true} in the manifest, the toolkit behaves as if it were
+ * built without JDK 25.
+ *
+ * <p>Close the client and any event log before your classes are reloaded, as in a plugin host.
+ * Closing releases the classes of keys, values and events. The Spring Boot starter does this when
+ * DevTools restarts the application. The JDK's timer thread, gRPC and Netty can still keep the
+ * class loader that first used them.
  */
 public interface Trimaran extends AutoCloseable {
 
@@ -134,6 +144,10 @@ public interface Trimaran extends AutoCloseable {
    * Checks each system that this client has used, or the first configured system if it has used
    * none. The key-value store must also accept writes. Failures are returned, not thrown. Once the
    * client has connected, this takes at most a quarter of the timeout.
+   *
+   * <p>If the store is replaced by an empty or older one other than by a restore or a recovery,
+   * fencing tokens can repeat. The client then ends its session, reloads its watches, and warns in
+   * the log and, for a minute, in this result.
    */
   Health health();
 

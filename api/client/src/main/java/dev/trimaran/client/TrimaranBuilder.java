@@ -29,6 +29,10 @@ import java.util.stream.Stream;
 /**
  * The settings of a {@link Trimaran} client. Invalid settings fail with {@link TrimaranException}.
  * This class is not thread-safe.
+ *
+ * <p>Locks, maps and events use the JVM's proxy if {@code https.proxyHost} is set, but the cache
+ * and discovery connect directly. To bypass the proxy, list the cluster's hosts in {@code
+ * http.nonProxyHosts}, as in {@code -Dhttp.nonProxyHosts='db1|db2|db3'}.
  */
 public final class TrimaranBuilder {
   private static final Duration MIN_TIMEOUT = Duration.ofMillis(1);
@@ -221,6 +225,13 @@ public final class TrimaranBuilder {
    * is 10 seconds.
    *
    * <p>Discovery on first use can take as long again.
+   *
+   * <p>At most 256 key-value requests are in flight. Further requests wait, and fail with {@code
+   * OVERLOADED} after three quarters of the timeout.
+   *
+   * <p>The client replaces a silent connection within about two seconds, and keeps its locks and
+   * watches. A write that was already sent can fail with {@code OutcomeUnknown}. For the cache, and
+   * during a large write, the replacement can take the whole timeout.
    */
   public TrimaranBuilder timeout(Duration duration) {
     timeout = checkedTimeout(duration);

@@ -26,6 +26,9 @@ import java.util.concurrent.locks.ReentrantLock;
  * <p>The server's libraries have their own class loader, so they cannot conflict with the
  * application's. They occupy about 30 MB in the temporary directory until the JVM exits. A few
  * shared threads exit up to ten seconds after the last member has closed.
+ *
+ * <p>An instance calls its own key-value store without a socket, with the same permissions and
+ * limits, and uses the other members if its own member fails.
  */
 public final class EmbeddedMember implements AutoCloseable {
 

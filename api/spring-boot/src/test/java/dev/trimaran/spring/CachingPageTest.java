@@ -16,7 +16,9 @@ import org.springframework.cache.interceptor.CacheErrorHandler;
 import org.springframework.cache.interceptor.LoggingCacheErrorHandler;
 import org.springframework.context.annotation.Bean;
 
-/** Compiles the examples of caching in {@code docs/spring.md} that no sample application has. */
+/**
+ * Compiles the examples of caching in {@code docs/cache/spring.md} that no sample application has.
+ */
 class CachingPageTest {
 
   record User(long id, String name, String passwordHash) {}
@@ -55,7 +57,7 @@ class CachingPageTest {
   @ParameterizedTest
   @ValueSource(strings = {"Profile", "Codec", "LoggingCacheErrorHandler"})
   void containsTheExampleOfThePage(String keyword) throws IOException {
-    String page = Files.readString(Path.of("../../docs/spring.md"));
+    String page = Files.readString(Path.of("../../docs/cache/spring.md"));
     String source =
         Files.readString(
             Path.of("src/test/java/" + getClass().getName().replace('.', '/') + ".java"));

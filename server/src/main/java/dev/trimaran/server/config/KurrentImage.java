@@ -18,6 +18,11 @@ import java.util.stream.Stream;
 /**
  * Translates KurrentDB's environment variables and flags into Trimaran settings. The older names
  * used by EventStoreDB are also accepted.
+ *
+ * <p>In an event store cluster, each node must run on its own host and list all other nodes as
+ * gossip seeds. All nodes must use the same replication port. With TLS, their certificates must
+ * have the same common name, and {@code TRUSTED_ROOT_CERTIFICATES_PATH} must contain exactly one
+ * certificate file.
  */
 final class KurrentImage {
 

@@ -54,6 +54,12 @@ public final class ClusterBuilder {
    * Adds a cache that fails as Redis with Sentinel does: a failover loses the cached scripts and
    * the writes that have not been {@linkplain TrimaranCluster#awaitReplication replicated}, and the
    * old primary becomes a read-only replica. It needs at least 2 nodes, and the default is 3.
+   *
+   * <p>A replica catches up by copying all data, so {@code WAIT} and reads from replicas are slow
+   * with many thousands of keys. A connected replica shares the primary's scripts, settings and
+   * statistics. {@code slow} and {@code lossy} affect only {@code WAIT}. The Sentinels publish
+   * {@code +switch-master} after a failover, {@code +slave} for each replica of a new primary, and
+   * {@code +sdown} and {@code -sdown} when a replica goes down and returns.
    */
   public ClusterBuilder redisWithSentinel(String... flags) {
     hasSentinel = true;

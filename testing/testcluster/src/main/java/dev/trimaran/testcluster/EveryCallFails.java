@@ -36,6 +36,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * <p>Run the whole method once after a clean build or on another machine, before you select a run
  * in an IDE or by its number, as in {@code 7:LOSE_REPLY}. Surefire's {@code rerunFailingTestsCount}
  * also works.
+ *
+ * <p>The messages of Redis's Pub/Sub are not calls.
  */
 @Documented
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})

@@ -7,6 +7,17 @@ import java.util.function.Function;
 
 /**
  * Creates {@linkplain dev.trimaran.base.value.Codec codecs}, for maps and for both kinds of cache.
+ *
+ * <p>For Kotlin classes, the default codec uses {@code tools.jackson.module:jackson-module-kotlin}
+ * if it is present. With the module, a property that a stored value lacks gets its default, and
+ * values can contain value classes, {@code Pair}, lazy properties and names such as {@code
+ * isActive}.
+ *
+ * <p>Keys, and values that do not need the module, have the same JSON with and without it. Other
+ * values can be misread without the module, so add it to every instance before you store them.
+ *
+ * <p>On the module path, require {@code tools.jackson.module.kotlin}. Value classes also need
+ * {@code --add-reads tools.jackson.module.kotlin=YOUR_MODULE}.
  */
 public interface Codec<T> extends dev.trimaran.base.value.Codec<T> {
   @Override

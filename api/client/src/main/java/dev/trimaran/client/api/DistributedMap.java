@@ -15,6 +15,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Methods fail with {@link dev.trimaran.client.failure.TrimaranException}. A write is never
  * applied twice. After {@code OutcomeUnknown} it may or may not take effect, and after any other
  * failure it has no effect.
+ *
+ * <p>If a client's threads change the same key, they take turns, and wait as long as their queue
+ * advances. If other writers are faster for the whole timeout, a call fails with the code {@code
+ * CONTENTION} and has no effect.
  */
 public interface DistributedMap<K, V> extends Iterable<Map.Entry<K, V>> {
   /** Returns the value of a key. */
@@ -86,6 +90,8 @@ public interface DistributedMap<K, V> extends Iterable<Map.Entry<K, V>> {
    *
    * <p>A watch keeps the map's keys in memory, and about 4 MiB of undelivered changes. It reads
    * further changes from the store's history when the listener has caught up.
+   *
+   * <p>After a reconnection, a watch reads the whole map once more.
    */
   MapWatch watch(Consumer<MapChange<K, V>> listener);
 

@@ -17,6 +17,10 @@ import java.util.concurrent.locks.Lock;
  *
  * <p>The locks {@code a} and {@code a/b} are independent, but {@code etcdctl lock a} and jetcd also
  * wait for {@code a/b}.
+ *
+ * <p>Keys that are nested more deeply under the name of the lock {@code billing}, such as {@code
+ * billing/maps/total}, are safe. More than 32 prefixes like {@code billing/maps/} can slow the lock
+ * down.
  */
 public interface FencedLock {
   /**

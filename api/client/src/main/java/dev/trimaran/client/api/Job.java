@@ -4,6 +4,10 @@ import java.time.Instant;
 
 /**
  * This instance's participation in a job that starts at most once for each period in the cluster.
+ *
+ * <p>An instance whose clock is ahead claims future periods, which blocks the job on the other
+ * instances. If the claim is more than 10 seconds ahead, they report the job in {@code
+ * trimaran.health()}, and log how to reset it.
  */
 public interface Job extends AutoCloseable {
   /** The work of a job. */

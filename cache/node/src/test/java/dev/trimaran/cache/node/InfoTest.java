@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class InfoTest {
 
   private static final Path REDIS = Path.of("src/test/resources/redis-7.0.15-info.txt");
-  private static final Path DIFFERENCES = Path.of("../../docs/reference/redis-compatibility.md");
+  private static final Path DIFFERENCES = Path.of("../../docs/internals/cache.md");
 
   @TempDir Path directory;
 

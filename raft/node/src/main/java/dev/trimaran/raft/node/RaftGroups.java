@@ -212,6 +212,12 @@ public final class RaftGroups implements AutoCloseable {
    * dev.trimaran.raft.node.model.RemovedByRecoveryException}. A group without files becomes an
    * empty group. If the future does not complete normally, call this method again.
    *
+   * <p>Call this method for each group of the survivor. It does not check whether a majority is
+   * running. An application that uses {@link Membership} also recovers the group {@code
+   * membershipConfig.listGroup()}, and passes {@code list.recoveredBy(self)} to {@code
+   * MembershipConfig.of} at the next start. {@link Membership#list} returns that list without a
+   * quorum.
+   *
    * @param config the configuration with which the node normally starts
    * @param commands commands to apply after all existing entries and before any new proposal, for
    *     example to advance counters past the values that the lost entries may have issued. A

@@ -17,6 +17,13 @@
  *
  * <p>{@link dev.trimaran.admin.migration.events.PostgresImporter} imports an event log from
  * PostgreSQL. It preserves positions, and therefore writes no markers.
+ *
+ * <p>{@code --overwrite} adds the source's streams to a target that has data, unless the target
+ * holds the import of another database. An event is never replaced. If the target's stream already
+ * has an event's revision, the import stops. If a stream continues in the source at a higher
+ * revision than the target's next one, the target's earlier events are hidden. Imported metadata
+ * and deletions also apply to the events that the target already has. A persistent subscription
+ * with the same name is replaced, unless it has consumers or is ahead of the source's.
  */
 @NullMarked
 package dev.trimaran.admin.migration.events;

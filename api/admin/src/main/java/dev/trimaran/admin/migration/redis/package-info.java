@@ -31,6 +31,10 @@
  * statistics of the target's endpoints, so resuming requires {@code --overwrite} if all of them
  * have restarted. An {@code --overwrite} that was given before the source restarted does not
  * disable the check of the source's identity.
+ *
+ * <p>With {@code --follow}, each changed key is read again as a whole. A stream is read with one
+ * {@code DUMP}, which blocks the source. The final comparison ignores keys and hash fields that
+ * expire within a second.
  */
 @NullMarked
 package dev.trimaran.admin.migration.redis;

@@ -39,6 +39,9 @@ import javax.sql.DataSource;
  * events at once. Subscribers, conditions and retries still see those events for ten minutes, and
  * then later writes remove their rows. To change that time, run {@code UPDATE trimaran.event_log
  * SET retention = '1 hour'}. Keep it longer than twice the {@linkplain Builder#timeout timeout}.
+ *
+ * <p>A query is slow if all of its tags and types are common but seldom occur together. As the
+ * condition of an append, such a query also blocks other writers.
  */
 public final class PostgresEventLog implements EventLog {
 
@@ -105,6 +108,9 @@ public final class PostgresEventLog implements EventLog {
    *
    * <p>A plain append on the same thread fails at once until the transaction ends. The view is not
    * thread-safe, cannot wait for events, and never closes the connection.
+   *
+   * <p>An instance may not notice that a failover lost events which it saw only through such a
+   * view. This happens if new events have already reused their positions.
    *
    * @param connection a connection to this log's database, with auto-commit off and the isolation
    *     level {@code READ COMMITTED}
@@ -190,6 +196,9 @@ public final class PostgresEventLog implements EventLog {
    * {@inheritDoc}
    *
    * <p>The old row versions remain on disk until PostgreSQL vacuums the table, and in backups.
+   *
+   * <p>{@code pg_stats} has no samples of event data, but it samples your own tables and expression
+   * indexes. Run {@code ANALYZE} on those tables after an erasure.
    */
   @Override
   public boolean forget(String subject) {

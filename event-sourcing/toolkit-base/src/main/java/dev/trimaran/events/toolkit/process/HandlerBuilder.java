@@ -49,6 +49,9 @@ public final class HandlerBuilder {
    * Adds a function for an event class, or for all records of a sealed interface. If several
    * functions match an event, they run in the order in which they were added, and a retry repeats
    * all of them.
+   *
+   * <p>The order of those functions also determines their idempotency keys. Add new functions last,
+   * or use a separate handler for each effect.
    */
   public <E> HandlerBuilder on(Class<E> type, HandlerFunction<? super E> function) {
     bindings.add(
@@ -70,6 +73,14 @@ public final class HandlerBuilder {
    * ProcessDefinition#MAX_CONCURRENCY}. The events of each stream stay in order, and their
    * idempotency keys stay the same. Each running call has its own thread, so the functions must be
    * thread-safe.
+   *
+   * <p>The checkpoint stays before the oldest running call, so a crash also repeats later calls
+   * that had finished. Other streams can get about 16,000 events ahead of a slow call, and then
+   * wait for it. Commands for the same stream or tag still run one at a time. They can keep a
+   * stream so busy that other instances' commands fail with conflicts.
+   *
+   * <p>After a timeout in a HikariCP pool, the handler logs a warning, temporarily halves its
+   * concurrency, and repeats the call without counting the attempt.
    */
   public HandlerBuilder concurrency(int calls) {
     concurrency = ProcessDefinition.checkConcurrency(streams.label(), calls);
@@ -102,6 +113,9 @@ public final class HandlerBuilder {
    * Sets how long a call may take, at least 1 ms. By default, there is no limit. A slower call is
    * interrupted and counts as failed. If it ignores the interrupt, other streams continue, and its
    * own stream waits until it has returned.
+   *
+   * <p>Timeouts and hang reports need a worker in the background, so they do not apply to {@code
+   * runOnce}.
    */
   public HandlerBuilder callTimeout(Duration timeout) {
     Checks.argument(

@@ -164,6 +164,8 @@ public final class Projector {
    * handled in order, but events of different streams may be handled in any order. If several
    * streams update the same row, the result must therefore not depend on the order of those
    * updates. Workers whose transactions conflict take turns, as do all workers on SQLite.
+   *
+   * <p>The pool may have fewer connections than there are workers.
    */
   public RunningProjection async(Projection projection, int workers) {
     return reporting(projection, owned(validate(projection), validate(workers)).start());
@@ -240,6 +242,13 @@ public final class Projector {
    * others wait. If the builder crashes, another continues its work after the {@linkplain
    * Options#lease lease} has expired. A rebuild that keeps the version waits too, but then starts
    * at the first event.
+   *
+   * <p>On PostgreSQL, a rebuild keeps the owner and the row-level security policies of the tables.
+   * The projection's schema can create policies too. In a new version, they replace the policies of
+   * the same name, and all others stay. A rebuild fails if a policy uses a dropped column, a new
+   * table lacks row-level security, or the view's query has been edited. A reset empties secured
+   * tables instead of dropping them, so rebuild afterward if the schema has changed or fills them
+   * in a {@code DO} block. Deleting the projection drops the tables with their policies.
    *
    * @param workers the number of parallel workers, from 1 to 64. The rebuild uses one worker on
    *     SQLite, and while the workers' transactions conflict
