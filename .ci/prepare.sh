@@ -44,6 +44,6 @@ install_libraries() {
 modules_with() {
   local module
   for module in $(modules); do
-    ! grep -rqsE "$1" "$module/src/test/java" || echo "$module"
+    ! grep -rqsE "$1" "$module"/src/test/java* || echo "$module"
   done
 }
