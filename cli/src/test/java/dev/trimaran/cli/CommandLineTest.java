@@ -92,6 +92,7 @@ class CommandLineTest {
           kv txn                             | the transaction is empty
           kv put k v --ignore-value          | VALUE would not be stored
           stream append s T --lines          | nothing was appended
+          stream append s T {} --metadata 7  | not a JSON object
           stream append s T {} --id 7        | not a UUID
           stream read s --max -1             | 0 or more
           sub replay s g --max 0             | to replay all

@@ -72,6 +72,14 @@ final class AppendCommand extends ConsoleCommand {
       description = "ID of the event (default: a random UUID).")
   @Nullable UUID id;
 
+  @Option(
+      names = "--metadata",
+      paramLabel = "JSON",
+      description =
+          "Metadata of each event, as a JSON object. Its field $subject names the person whose"
+              + " data is encrypted (default: no metadata).")
+  @Nullable String metadata;
+
   @Option(names = "--binary", description = "Store the data as binary instead of JSON.")
   boolean binary;
 
@@ -93,11 +101,12 @@ final class AppendCommand extends ConsoleCommand {
               + " TYPE "
               + ClusterFiles.shellQuote(type));
     }
+    ByteString custom = metadata == null ? ByteString.EMPTY : EventData.metadata(metadata);
     List<AppendReq> messages = new ArrayList<>();
     messages.add(Requests.options(stream, ExpectedVersion.parse(expect)));
     for (ByteString each : bodies()) {
       UUID eventId = id == null ? UUID.randomUUID() : id;
-      messages.add(Requests.event(eventId.toString(), type, !binary, each));
+      messages.add(Requests.event(eventId.toString(), type, !binary, each, custom));
     }
     if (messages.size() == 1) {
       throw TrimaranException.invalid(

@@ -27,6 +27,17 @@ final class EventData {
     return binary ? ByteString.copyFromUtf8(text) : json(text, "DATA");
   }
 
+  /** Returns the value of {@code --metadata}. */
+  static ByteString metadata(String text) {
+    Optional<String> error = syntaxError(text);
+    if (error.isPresent() || !text.strip().startsWith("{")) {
+      throw TrimaranException.usage(
+          "--metadata is not a JSON object" + error.map(reason -> ": " + reason).orElse(""),
+          "quote it for the shell, as in --metadata '{\"$subject\": \"customer-1\"}'");
+    }
+    return ByteString.copyFromUtf8(text);
+  }
+
   /** Reads the entire input as the data of one event. */
   static ByteString readAll(InputStream in, boolean binary) throws IOException {
     return binary ? ByteString.readFrom(in) : json(String.join("\n", lines(in)), "standard input");

@@ -90,13 +90,15 @@ final class Requests {
     return AppendReq.newBuilder().setOptions(options).build();
   }
 
-  static AppendReq event(String id, String type, boolean json, ByteString data) {
+  static AppendReq event(
+      String id, String type, boolean json, ByteString data, ByteString metadata) {
     return AppendReq.newBuilder()
         .setProposedMessage(
             AppendReq.ProposedMessage.newBuilder()
                 .setId(UUID.newBuilder().setString(id))
                 .putMetadata("type", type)
                 .putMetadata("content-type", json ? "application/json" : "application/octet-stream")
+                .setCustomMetadata(metadata)
                 .setData(data))
         .build();
   }
