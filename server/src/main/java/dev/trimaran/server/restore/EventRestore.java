@@ -11,6 +11,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.concurrent.CompletionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Creates a node's data directory from an event store backup or from the directory of an embedded
@@ -18,6 +20,8 @@ import java.util.concurrent.CompletionException;
  * directory until the restore is complete and durable.
  */
 public final class EventRestore {
+
+  private static final Logger LOG = LoggerFactory.getLogger(EventRestore.class);
 
   private EventRestore() {}
 
@@ -43,6 +47,7 @@ public final class EventRestore {
         position = load(host, config, from);
       }
       DataDirectory.endRestore(directory);
+      from.missingMasterKey(config).ifPresent(LOG::warn);
       return position;
     }
   }

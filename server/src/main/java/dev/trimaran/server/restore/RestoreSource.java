@@ -1,5 +1,8 @@
 package dev.trimaran.server.restore;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.primitives.Bytes;
 import dev.trimaran.admin.format.ClusterBackup;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.events.client.archive.ArchivedEntry;
@@ -13,12 +16,14 @@ import dev.trimaran.raft.node.EntrySource;
 import dev.trimaran.raft.node.RaftGroups;
 import dev.trimaran.raft.node.RaftNodeConfig;
 import dev.trimaran.raft.node.model.WrongDirectoryException;
+import dev.trimaran.server.config.ServerConfig;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +42,11 @@ final class RestoreSource implements EntrySource, Closeable {
    */
   private static final String INDEX_DIRECTORY = "events";
 
+  /** An entry with an encrypted event contains this metadata key and this start of its data. */
+  private static final byte[] SUBJECT_KEY = "$subject".getBytes(UTF_8);
+
+  private static final byte[] ENVELOPE_MAGIC = {0, 'T', 'S', '1'};
+
   private final EntrySource entries;
   private final Closeable files;
 
@@ -44,6 +54,7 @@ final class RestoreSource implements EntrySource, Closeable {
   private final @Nullable Backup backup;
 
   private final RestoreProgress progress;
+  private volatile boolean hasEncryptedEvents;
 
   private RestoreSource(EntrySource entries, Closeable files, @Nullable Backup backup) {
     this.entries = entries;
@@ -129,7 +140,24 @@ final class RestoreSource implements EntrySource, Closeable {
     if (!page.isEmpty()) {
       progress.update(page.getLast().index());
     }
+    if (!hasEncryptedEvents) {
+      hasEncryptedEvents = page.stream().map(Entry::data).anyMatch(RestoreSource::looksEncrypted);
+    }
     return page;
+  }
+
+  private static boolean looksEncrypted(byte[] entry) {
+    return Bytes.indexOf(entry, SUBJECT_KEY) >= 0 && Bytes.indexOf(entry, ENVELOPE_MAGIC) >= 0;
+  }
+
+  /** Returns a warning if the entries that have been read need a master key that the node lacks. */
+  Optional<String> missingMasterKey(ServerConfig config) {
+    return hasEncryptedEvents && config.events().masterKeys().isEmpty()
+        ? Optional.of(
+            "some events are encrypted, and without a master key, reads return their ciphertext;"
+                + " start the node with the original --events-master-key-file, and import the"
+                + " encryption keys with: trimaran stream keys --from FILE")
+        : Optional.empty();
   }
 
   /**
