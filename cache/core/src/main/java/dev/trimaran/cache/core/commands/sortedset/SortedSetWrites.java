@@ -50,10 +50,10 @@ final class SortedSetWrites {
     add(call, options(call));
   }
 
+  /** As in Redis, an option of {@code ZADD} in place of the increment is a syntax error. */
   void increment(Call call) {
-    nx = xx = gt = lt = ch = false;
     incr = true;
-    add(call, 2);
+    add(call, options(call));
   }
 
   /** Parses the options of {@code ZADD}. Returns the argument index of the first score. */

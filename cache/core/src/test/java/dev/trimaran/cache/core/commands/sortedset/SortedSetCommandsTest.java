@@ -51,6 +51,7 @@ class SortedSetCommandsTest {
           ZADD z NX a 1|-ERR value is not a valid float
           ZINCRBY z inf a|$3 inf
           ZINCRBY z x a|-ERR value is not a valid float
+          ZINCRBY z NX a|-ERR syntax error
           ZREM z a a x|:1
           ZSCORE z b|$1 2
           ZSCORE z x|$-1
