@@ -100,8 +100,7 @@ abstract class LogSession implements Adapter.CallingSession {
     ProcessProgress progress = verified(claimed);
     ProcessProgress.Details details = Objects.requireNonNull(progress.details());
     // The stuck streams must belong to the claimed checkpoint. They are newer after a reset, and
-    // can
-    // be older after a failover. A state directly follows the checkpoint of its append.
+    // can be older after a failover. A state directly follows the checkpoint of its append.
     Optional<WorkerLog.State> state = streams.stateAsOf(claimPosition + 1);
     if (state.isEmpty() || (streams.kind() == WorkerLog.Kind.HANDLER && writes.isLeaseReplaced())) {
       return rejected();
@@ -111,6 +110,11 @@ abstract class LogSession implements Adapter.CallingSession {
         StuckReasons.revise(WorkerLog.backlogs(progress, savedState), monitor);
     Coverage coverage = details.coverage(progress.position(), types).adopt(types, backlogs);
     Waiting waiting = details.waiting(types);
+    if (waiting != null && Recovery.mayHaveExpired(streams, progress, waiting.untilUs())) {
+      // Deadlines identify the waiting processes, so the events are replayed for all processes.
+      coverage = coverage.rewind(waiting.from());
+      waiting = null;
+    }
     List<WorkerInput.Retry> requests = new ArrayList<>();
     requestsSince =
         backlogs.stream()

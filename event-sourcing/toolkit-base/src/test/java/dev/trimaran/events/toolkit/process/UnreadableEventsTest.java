@@ -221,6 +221,18 @@ class UnreadableEventsTest {
   }
 
   @Test
+  void waitingEventsSurviveTheLossOfTheCheckpointThatReleasedThem() throws InterruptedException {
+    holdTwoOrders();
+    ProcessProgress holding = checkpoint();
+    failing.add("late");
+    assertThat(run(NEW)).containsExactly("a paid", "b expired");
+    failing.clear();
+    streams.writeLease(UUID.randomUUID(), ExpectedRevision.ANY, holding, null);
+
+    assertThat(run(NEW)).containsExactly("a late", "b late", "b last");
+  }
+
+  @Test
   void anInstanceThatReadsNewerVersionsTakesOverAndStaysActive() throws InterruptedException {
     try (var old = worker(OLD);
         var upgraded = worker(NEW);
