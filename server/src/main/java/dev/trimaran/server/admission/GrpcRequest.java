@@ -274,6 +274,11 @@ final class GrpcRequest implements IncomingMessage.Receiver, Holder {
     transport.reject(stream, Status.RESOURCE_EXHAUSTED.withDescription(reason), false);
   }
 
+  /** Returns whether a message has begun, and has not been passed to gRPC. */
+  boolean isUploading() {
+    return prefix.isReadable();
+  }
+
   void close() {
     isFinished = true;
     isClosed = true;

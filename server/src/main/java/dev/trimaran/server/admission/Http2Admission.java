@@ -77,8 +77,9 @@ public final class Http2Admission extends Http2FrameListenerDecorator {
             new Http2ConnectionAdapter() {
               @Override
               public void onStreamHalfClosed(Http2Stream stream) {
-                if (!stream.state().localSideOpen() && request(stream.id()) != null) {
-                  context().executor().execute(() -> stopRequest(stream));
+                GrpcRequest request = request(stream.id());
+                if (!stream.state().localSideOpen() && request != null) {
+                  context().executor().execute(() -> stopRequest(request, request.isUploading()));
                 }
               }
 
@@ -211,7 +212,7 @@ public final class Http2Admission extends Http2FrameListenerDecorator {
       return super.onDataRead(ctx, id, data, padding, end);
     }
     if (!handler.connection().stream(id).state().localSideOpen()) {
-      request.close(); // The service has answered without waiting for the rest.
+      stopRequest(request, !end); // The service has answered without waiting for the rest.
       return data.readableBytes() + padding;
     }
     request.receive(data.duplicate(), end);
@@ -303,11 +304,12 @@ public final class Http2Admission extends Http2FrameListenerDecorator {
 
   /**
    * gRPC does not reopen the window of a call that its service has ended, so a client that is still
-   * sending would keep its message's memory forever.
+   * sending would wait forever. An idle stream, such as a watch, ends with its status alone.
    */
-  private void stopRequest(Http2Stream stream) {
-    if (stream.state().remoteSideOpen()) {
-      reset(stream, Http2Error.NO_ERROR);
+  private void stopRequest(GrpcRequest request, boolean isSending) {
+    request.close();
+    if (isSending && request.stream.state().remoteSideOpen()) {
+      reset(request.stream, Http2Error.NO_ERROR);
     }
   }
 

@@ -43,6 +43,7 @@ import io.grpc.ServiceDescriptor;
 import io.grpc.Status;
 import io.grpc.Status.Code;
 import io.grpc.netty.NettyChannelBuilder;
+import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -278,6 +279,22 @@ class AdmissionTest {
     firstCall.join().close(Status.ABORTED, new Metadata());
     assertThat(grpc.awaitEnd(call).getCode()).isEqualTo(Code.ABORTED);
     Await.until("the message is released", () -> used(Purpose.RECEIVE_BUFFERS) == 0);
+    grpc.sync();
+    assertThat(grpc.resets).contains(call);
+  }
+
+  @Test
+  void resetsAnEndedCallOnlyIfItsClientIsStillSending() throws IOException {
+    RawHttp2 grpc = keep(new RawHttp2(port));
+    int call = grpc.open(RENEW);
+    firstCall.join().close(Status.UNAVAILABLE, new Metadata());
+    assertThat(grpc.awaitEnd(call).getCode()).isEqualTo(Code.UNAVAILABLE);
+    grpc.sync();
+    assertThat(grpc.resets).isEmpty();
+
+    grpc.socket.send(RawHttp2.frame(Http2FrameTypes.DATA, 0, call, new byte[1]));
+    grpc.sync();
+    assertThat(grpc.resets).contains(call);
   }
 
   @Test

@@ -15,8 +15,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.zip.GZIPOutputStream;
 
 /** An HTTP/2 client that obeys flow control, and never reopens its own window of 64 KiB. */
@@ -26,6 +28,9 @@ public final class RawHttp2 implements AutoCloseable {
 
   /** The gRPC status or the reset of each stream that has ended. */
   public final Map<Integer, Status> ends = new HashMap<>();
+
+  /** The streams that the server has reset, perhaps after their status. */
+  public final Set<Integer> resets = new HashSet<>();
 
   public final RawClient socket;
   private final DefaultHttp2HeadersDecoder headers = new DefaultHttp2HeadersDecoder(false);
@@ -172,8 +177,10 @@ public final class RawHttp2 implements AutoCloseable {
     ByteBuf body = Unpooled.wrappedBuffer(socket.in.readNBytes(head >>> 8));
     switch ((byte) head) {
       case Http2FrameTypes.WINDOW_UPDATE -> credit.merge(id, body.readInt(), Integer::sum);
-      case Http2FrameTypes.RST_STREAM ->
-          ends.putIfAbsent(id, Status.INTERNAL.withDescription("reset"));
+      case Http2FrameTypes.RST_STREAM -> {
+        resets.add(id);
+        ends.putIfAbsent(id, Status.INTERNAL.withDescription("reset"));
+      }
       case Http2FrameTypes.HEADERS -> readHeaders(id, body);
       case Http2FrameTypes.SETTINGS -> {
         while (body.isReadable()) {
