@@ -19,20 +19,21 @@ final class HandlerOracle {
   /** The successful calls, in the order of their first occurrence. */
   private final Map<String, UUID> keys = new LinkedHashMap<>();
 
-  /** The events whose first effect came from a call that had timed out. */
+  /** The events whose first effect came from a call that had timed out or lost its lease. */
   private final Set<String> abandoned = new HashSet<>();
 
   HandlerOracle(Simulation world) {
     this.world = world;
   }
 
-  void handled(Shop.Event event, HandlerCall call, Instance.Job job) {
+  void handled(Shop.Event event, HandlerCall call, Instance instance) {
     // FORMATS.md defines the key without the concurrency.
     String source = call.recorded().id() + " handler shop " + call.recorded().position() + " 0";
     world.require(
         call.idempotencyKey().equals(UUID.nameUUIDFromBytes(source.getBytes(UTF_8))),
         "rule 15: the idempotency key depends on more than the event");
-    if (Thread.currentThread().isInterrupted() && !keys.containsKey("" + event.number())) {
+    if (!keys.containsKey("" + event.number())
+        && (Thread.currentThread().isInterrupted() || isFormerHolder(instance))) {
       abandoned.add("" + event.number());
     }
     UUID earlier = keys.putIfAbsent("" + event.number(), call.idempotencyKey());
@@ -43,9 +44,15 @@ final class HandlerOracle {
           world.mayLoseLease() || world.has(Fault.TIMEOUT), "a call was repeated without a fault");
       // After a loss, the worker may return to an earlier checkpoint.
       world.require(
-          world.log.losses > 0 || !isCheckpointed(call.recorded(), job),
+          world.log.losses > 0 || !isCheckpointed(call.recorded(), instance.job()),
           "rule 11: the handler receives " + event + " again after a checkpoint");
     }
+  }
+
+  private boolean isFormerHolder(Instance instance) {
+    return world.mayLoseLease()
+        && world.log.written("handler:shop").stream()
+            .anyMatch(lease -> lease.position() > instance.lease);
   }
 
   /**

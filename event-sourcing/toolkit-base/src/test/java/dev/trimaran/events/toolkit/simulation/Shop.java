@@ -97,7 +97,7 @@ final class Shop {
                 type,
                 (event, call) -> {
                   instance.receive(event);
-                  world.handler.handled(event, call, instance.job());
+                  world.handler.handled(event, call, instance);
                 }));
         yield LogWorkers.of(handler, instance.clock);
       }
