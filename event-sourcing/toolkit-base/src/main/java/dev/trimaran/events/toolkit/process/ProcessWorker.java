@@ -33,6 +33,9 @@ import java.util.function.Predicate;
  * A deadline can overtake an event only if the application's clock is ahead of the log's clock, or
  * if the event was stamped before the deadline but committed after it. While an event cannot be
  * read or routed, all deadlines after it wait, and so do the later inputs of their processes.
+ *
+ * <p>A command can store its events twice if the log loses acknowledged events, and another worker
+ * takes over, while that command is running.
  */
 public final class ProcessWorker<S, E> implements AutoCloseable {
 

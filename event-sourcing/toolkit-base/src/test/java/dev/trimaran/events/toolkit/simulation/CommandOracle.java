@@ -22,6 +22,9 @@ final class CommandOracle implements ProcessListener {
   /** For each command, the position of the newest lease under which it was executed. */
   private final Map<String, Long> leases = new HashMap<>();
 
+  /** The commands that one instance was executing during a loss, and that another has executed. */
+  private final Set<String> overlappingLoss = new HashSet<>();
+
   CommandOracle(Simulation world) {
     this.world = world;
   }
@@ -102,13 +105,25 @@ final class CommandOracle implements ProcessListener {
                     .noneMatch(key -> key.equals(order) || key.equals("stream:order-" + order)));
   }
 
+  /** A command that was decided on a lost event can find the revision that it expects reused. */
+  void written(RecordedEvent event, Instance instance) {
+    if (event.type().equals("Noted") && instance.job().losses() < world.log.losses) {
+      String name = world.log.json(event).at("/note/name").asString();
+      if (executors.getOrDefault(name, Set.of()).size() > 1) {
+        overlappingLoss.add(name);
+      }
+    }
+  }
+
   void check(String order) {
     List<String> notes = accepted("notes-" + order, order);
     List<String> accepted = new ArrayList<>(notes);
     accepted.addAll(accepted("mails-" + order, order));
     accepted.addAll(accepted(Billing.SHARED_STREAM, order));
+    List<String> repeated = new ArrayList<>(accepted);
+    Set.copyOf(accepted).forEach(repeated::remove);
     world.require(
-        Set.copyOf(accepted).size() == accepted.size(),
+        overlappingLoss.containsAll(repeated),
         "rule 9: a command has written its events twice: " + accepted);
 
     List<StoredStep> steps = StoredStep.of(world.log, order);

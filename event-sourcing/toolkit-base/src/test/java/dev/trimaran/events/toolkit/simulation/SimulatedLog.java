@@ -181,6 +181,7 @@ final class SimulatedLog {
         world.parallel.checkpointed(instance, event);
       }
       world.erasures.written(event, instance.job());
+      world.commands.written(event, instance);
     }
     // A random loss rarely removes a step or a command but keeps the event that caused it.
     if (instance.kind == Shop.Kind.PROCESS && world.injects(Fault.LOST_TAIL, 60)) {
