@@ -7,7 +7,7 @@
 
   <properties>
     <spring-boot.version>4.1.0</spring-boot.version>
-    <trimaran.version>0.7.0</trimaran.version>
+    <trimaran.version>0.8.0</trimaran.version>
     <maven.compiler.release>21</maven.compiler.release>
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
