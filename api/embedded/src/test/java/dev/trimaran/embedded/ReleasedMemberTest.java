@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("slow")
 @ParameterizedClass
-@ValueSource(strings = {"0bab055", "89e8945", "2b22e38"})
+@ValueSource(strings = {"0bab055", "89e8945", "2b22e38", "f93007c"})
 class ReleasedMemberTest {
 
   @SuppressWarnings("NullAway.Init")

@@ -85,7 +85,9 @@ class ReleasedMachineTest {
     "89e8945, shelves",
     "89e8945, closed",
     "2b22e38, shelves",
-    "2b22e38, closed"
+    "2b22e38, closed",
+    "f93007c, shelves",
+    "f93007c, closed"
   })
   void recoversTheStateAndAcceptsNewCommands(String release, String name, @TempDir Path directory)
       throws Exception {
@@ -104,7 +106,9 @@ class ReleasedMachineTest {
     "89e8945, shifts",
     "89e8945, shifts-closed",
     "2b22e38, shifts",
-    "2b22e38, shifts-closed"
+    "2b22e38, shifts-closed",
+    "f93007c, shifts",
+    "f93007c, shifts-closed"
   })
   void anEnumMapStaysSorted(String release, String name, @TempDir Path directory) throws Exception {
     Archives.unpackReleased(release, directory);
