@@ -10,7 +10,7 @@ enum Suite {
   QUICK,
   /** The other tests that run for every commit. */
   SLOW,
-  /** Live upgrades from the releases before the last. */
+  /** Live upgrades from the releases before the last, and repetitions with their data. */
   OLDER_RELEASES,
   /** The course's wrong and unusual solutions. */
   VARIANTS,

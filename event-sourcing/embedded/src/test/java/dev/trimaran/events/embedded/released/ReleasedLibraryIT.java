@@ -11,7 +11,7 @@ import static dev.trimaran.events.embedded.released.LendingLibrary.RECOVERING;
 import static dev.trimaran.events.embedded.released.LendingLibrary.SNAPSHOTS;
 import static dev.trimaran.events.embedded.released.LendingLibrary.TEAM;
 import static dev.trimaran.events.embedded.released.LendingLibrary.WALLET;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static dev.trimaran.events.embedded.released.ReleasedDatabase.column;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -40,21 +40,16 @@ import dev.trimaran.events.toolkit.projection.Projector;
 import dev.trimaran.events.toolkit.snapshot.UnusableSnapshotException;
 import dev.trimaran.testsupport.Archives;
 import dev.trimaran.testsupport.Await;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.DriverManager;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.zip.GZIPInputStream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,15 +62,8 @@ class ReleasedLibraryIT {
 
   @Test
   void continuesInPostgres() throws Exception {
-    Path dump = Path.of("src/test/resources/released", RELEASE, "postgres.sql.gz");
-    String url = LogFixture.postgres().newDatabase();
-    try (var sql = new GZIPInputStream(Files.newInputStream(dump));
-        var connection = DriverManager.getConnection(url);
-        var statement = connection.createStatement()) {
-      statement.execute(new String(sql.readAllBytes(), UTF_8));
-    }
     try (var fixture = new LogFixture(LogKind.POSTGRES)) {
-      DataSource database = fixture.pool(url);
+      DataSource database = fixture.pool(ReleasedDatabase.restore(RELEASE));
       check(PostgresEventLog.builder(database).createSchema(false).open(), database);
       String erasedAddresses =
           "SELECT stream FROM trimaran.events"
@@ -242,17 +230,5 @@ class ReleasedLibraryIT {
     return store.log().read(Read.stream(stream)).events().stream()
         .map(event -> Metadata.of(event).asMap())
         .toList();
-  }
-
-  private static List<String> column(DataSource database, String query) throws SQLException {
-    List<String> values = new ArrayList<>();
-    try (var connection = database.getConnection();
-        var statement = connection.createStatement();
-        var rows = statement.executeQuery(query)) {
-      while (rows.next()) {
-        values.add(rows.getString(1));
-      }
-    }
-    return values;
   }
 }

@@ -42,11 +42,13 @@ import java.util.zip.GZIPInputStream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Applications continue with the PostgreSQL databases of earlier releases, and repeat no work. */
 class ReleasedPostgresIT {
@@ -54,7 +56,10 @@ class ReleasedPostgresIT {
   private static final String RELEASE_0_4 = "0bab055";
   private static final String RELEASE_0_5 = "89e8945";
   private static final String RELEASE_0_6 = "2b22e38";
-  static final List<String> RELEASES = List.of(RELEASE_0_4, RELEASE_0_5, RELEASE_0_6);
+  private static final String RELEASE_0_7 = "f93007c";
+
+  /** The first and the last release with stuck workers. The long checks cover the others. */
+  static final List<String> RELEASES = List.of(RELEASE_0_4, RELEASE_0_7);
 
   private static final Instant AFTER_ALL_DEADLINES = Instant.parse("2300-01-01T00:00:00Z");
 
@@ -320,6 +325,17 @@ class ReleasedPostgresIT {
             .containsExactly(order + 1, order + 2, order + 3, order + " soon", order + " late");
       }
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {RELEASE_0_5, RELEASE_0_6})
+  @Tag("older-releases")
+  void theStuckWorkersOfTheOtherReleasesContinue(String release) throws Exception {
+    aHandlerRetriesAndSkipsItsStuckStreams(release);
+    calls.clear();
+    aHandlerFinishesAStreamThatWasResumingAtACrash(release);
+    aProjectionRetriesAndSkipsItsQuarantinedStreams(release);
+    stuckProcessesReceiveTheirMissedEventsAndDeadlines(release);
   }
 
   private static List<String> stuckKeys(WorkerAdmin admin, String worker) {
