@@ -171,6 +171,8 @@ class CacheOperationsIT {
 
   @ParameterizedTest
   @CsvSource({
+    "0.6.0, 1",
+    "0.6.0, 256",
     "0.5.0, 1",
     "0.5.0, 256",
     "0.4.0, 1",
