@@ -56,7 +56,7 @@ import picocli.CommandLine.Spec;
       "These suites run only if --suites names them: commands, kv-operations, event-operations,"
           + " spring, spring-server, idle, first-lock, locks, api-lock (the lock of embedded members,"
           + " from their start), test-cluster, kv-5 and cache-cluster-5 (five nodes), workers,"
-          + " toolkit and events-postgres (the toolkit's log in PostgreSQL)."
+          + " toolkit, events-postgres (the toolkit's log in PostgreSQL) and latency."
     },
     footer = {
       "",
@@ -171,7 +171,8 @@ final class AllCommand implements Callable<Integer> {
               "--log=50000",
               "--log=5000"),
           new Preset("workers", WorkersCommand::new, "", "", ""),
-          new Preset("toolkit", ToolkitCommand::new, "", "", ""));
+          new Preset("toolkit", ToolkitCommand::new, "", "", ""),
+          new Preset("latency", LatencyCommand::new, "", "", ""));
 
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private final RunOptions options = new RunOptions();
@@ -270,7 +271,7 @@ final class AllCommand implements Callable<Integer> {
     return options.run(suites, spec.commandLine(), Results::document);
   }
 
-  private static void requireKnown(String kind, List<String> given, List<String> known) {
+  static void requireKnown(String kind, List<String> given, List<String> known) {
     for (String name : given) {
       Checks.argument(
           known.contains(name),

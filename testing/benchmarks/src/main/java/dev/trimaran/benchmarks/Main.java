@@ -37,6 +37,7 @@ import picocli.CommandLine.Command;
       ReportCommand.class,
       UpCommand.class,
       IdleCommand.class,
+      LatencyCommand.class,
       TestClusterCommand.class,
       FirstLockCommand.class,
       LocksCommand.class,

@@ -35,14 +35,10 @@ public record Reading(
   public static Reading of(LoadResult load, int unitsPerCall) {
     return new Reading(
             load.perSecond() * unitsPerCall,
-            millis(load, 50),
-            millis(load, 99),
+            load.millis(50),
+            load.millis(99),
             load.errors(),
             load.firstError())
         .withRequests((double) load.good() * unitsPerCall);
-  }
-
-  private static double millis(LoadResult load, double percentile) {
-    return load.good() == 0 ? Double.NaN : load.micros().getValueAtPercentile(percentile) / 1e3;
   }
 }

@@ -287,7 +287,7 @@ public final class Turn implements AutoCloseable {
   }
 
   /** Reports a failure, and keeps the servers' files for diagnosis. */
-  void fail(String reason) {
+  public void fail(String reason) {
     String files = group == null ? "" : group.keepFiles().toString();
     String where = reason.contains(files) ? "" : "; the logs are in " + files;
     result.failures().add(program + ", round " + round + ": " + reason + where);

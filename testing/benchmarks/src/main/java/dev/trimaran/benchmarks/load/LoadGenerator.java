@@ -1,5 +1,6 @@
 package dev.trimaran.benchmarks.load;
 
+import io.netty.channel.ChannelHandler;
 import dev.trimaran.base.tls.Tls;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.ChannelFuture;
@@ -96,8 +97,18 @@ public final class LoadGenerator implements AutoCloseable {
     }
   }
 
+  /** Returns the event loop, for a client of another protocol. */
+  public EventLoop loop() {
+    return loop;
+  }
+
+  /** Starts to open a clear-text connection on the event loop, for a client of another protocol. */
+  public ChannelFuture connect(InetSocketAddress address, ChannelHandler handler) {
+    return bootstrap(handler, address, null).connect(address);
+  }
+
   private Bootstrap bootstrap(
-      Http2Connection connection, InetSocketAddress address, @Nullable Tls tls) {
+      ChannelHandler connection, InetSocketAddress address, @Nullable Tls tls) {
     return new Bootstrap()
         .group(group)
         .channel(Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class)

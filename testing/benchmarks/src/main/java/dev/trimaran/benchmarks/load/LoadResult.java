@@ -17,6 +17,11 @@ public record LoadResult(long nanos, long errors, String firstError, Histogram m
     return micros.getTotalCount();
   }
 
+  /** Returns a percentile of the latencies in milliseconds, or NaN if no call succeeded. */
+  public double millis(double percentile) {
+    return good() == 0 ? Double.NaN : micros.getValueAtPercentile(percentile) / 1e3;
+  }
+
   /** Returns the successful calls per second. */
   public double perSecond() {
     return good() * 1e9 / nanos;

@@ -1,10 +1,13 @@
 package dev.trimaran.benchmarks.report;
 
+import java.util.Locale;
+
 /** A measured quantity. {@link #toString} returns the name of its JSON field. */
 public enum Metric {
   PER_SECOND("perSecond", "throughput", "/s"),
   P50("p50Ms", "p50", "ms"),
   P99("p99Ms", "p99", "ms"),
+  P999("p999Ms", "p99.9", "ms"),
   MAX("maxMs", "maximum", "ms"),
   /** The CPU time of all servers, per request or event. */
   SERVER_CPU("serverMicros", "server CPU", "us"),
@@ -22,6 +25,12 @@ public enum Metric {
   REQUESTS("requests", "requests", ""),
   ROUND_TRIPS("roundTrips", "round trips", ""),
   ERRORS("errors", "errors", ""),
+  /** How long the background work of a phase took. */
+  WORK_SECONDS("workSeconds", "duration", "s"),
+  /** The snapshots that all nodes together took during a phase. */
+  SNAPSHOTS("snapshots", "snapshots", ""),
+  /** The throughput during background work, in percent of the throughput before it. */
+  THROUGHPUT_SHARE("throughputPercent", "share of throughput", "%"),
   ARRIVED("arrived", "notifications", ""),
   LOAD_PER_SECOND("loadPerSecond", "loading", "/s"),
   START_SECONDS("startSeconds", "time until ready", "s"),
@@ -56,11 +65,14 @@ public enum Metric {
 
   /** Returns how many times better the first value is than the second. */
   double advantage(double first, double second) {
-    return unit.equals("/s") ? first / second : second / first;
+    return unit.equals("/s") || this == THROUGHPUT_SHARE ? first / second : second / first;
   }
 
   /** Formats a value with its unit. Sizes are measured in bytes and printed in MiB. */
   String format(double value) {
+    if (this == SNAPSHOTS || this == ERRORS) {
+      return String.format(Locale.ROOT, "%,.0f", value);
+    }
     String number = Spread.format(unit.equals("MiB") ? value / (1 << 20) : value);
     return (number + (unit.equals("/s") ? "" : " ") + unit).strip();
   }

@@ -66,7 +66,10 @@ public final class Report {
     }
     pairs.forEach((pair, comparisons) -> ratios(pair, comparisons, suite));
     floors(suite);
-    if (!suite.samples().isEmpty() && (hasDetails || pairs.isEmpty())) {
+    // A pause is judged by its length, which a ratio does not show.
+    boolean hasPauses =
+        suite.samples().stream().anyMatch(sample -> sample.values().containsKey(Metric.P999));
+    if (!suite.samples().isEmpty() && (hasDetails || hasPauses || pairs.isEmpty())) {
       details(suite);
     }
   }

@@ -23,12 +23,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** A cache cluster whose nodes listen on the loopback interface and have persistence disabled. */
-final class RunningCluster {
+/** A cache cluster whose nodes listen on the loopback interface. */
+public final class RunningCluster {
 
   static final int SLOTS = 16_384;
 
   private static final Duration START_TIMEOUT = Duration.ofSeconds(120);
+  private static final Duration MOVE_TIMEOUT = Duration.ofMinutes(10);
+  private static final Duration MOVE_POLL_INTERVAL = Duration.ofMillis(200);
 
   private final CacheProgram program;
   private final int primaryCount;
@@ -47,7 +49,7 @@ final class RunningCluster {
   }
 
   /** Starts the nodes and waits until every slot is fully replicated. */
-  static RunningCluster start(
+  public static RunningCluster start(
       CacheProgram program, ServerGroup group, int primaryCount, int replicationFactor)
       throws IOException, InterruptedException {
     var cluster = new RunningCluster(program, group, primaryCount, replicationFactor);
@@ -82,9 +84,43 @@ final class RunningCluster {
           .with("--cluster-enabled", "yes", "--repl-diskless-sync-delay", "0")
           .with("--cluster-port", Integer.toString(layout.port(node, Port.CACHE_BUS)));
     }
-    return layout
-        .founder(node, standalone)
-        .with("--cache-vnodes", "256", "--cache-copies", Integer.toString(replicationFactor));
+    Program member =
+        node <= primaryCount
+            ? layout.founder(node, standalone)
+            : layout.cacheNode(node, standalone, layout.founders());
+    return member.with(
+        "--cache-vnodes", "256", "--cache-copies", Integer.toString(replicationFactor));
+  }
+
+  /** Returns the cluster ports of the running nodes. */
+  public List<InetSocketAddress> addresses() {
+    return layout.running().stream().map(this::address).toList();
+  }
+
+  /** Stops a Trimaran node with SIGTERM, and waits until it has handed over its shards and exited. */
+  public void stop(int node) {
+    layout.server(node).signalStop();
+    layout.server(node).awaitExit(MOVE_TIMEOUT);
+  }
+
+  /** Starts a stopped or a new Trimaran node, and waits until it serves its share of the shards. */
+  public void join(int node) throws InterruptedException {
+    layout.server(node).start(command(node, layout.dataDirectory(node)));
+    List<Integer> running = layout.running();
+    List<String> settled =
+        List.of(
+            "ring_ready:1",
+            "ring_nodes_alive:" + running.size(),
+            "ring_vnodes_degraded:0",
+            "ring_vnodes_moving:0",
+            "ring_vnodes_unavailable:0");
+    group.await(
+        "n" + node + " serves its share of the shards",
+        MOVE_TIMEOUT,
+        MOVE_POLL_INTERVAL,
+        () ->
+            running.reversed().stream().allMatch(each -> reports(each, "INFO ring", settled))
+                && !reports(node, "INFO ring", List.of("ring_primary_of:0")));
   }
 
   /** Forms a Redis Cluster, as {@code redis-cli --cluster create} does. */
@@ -110,8 +146,11 @@ final class RunningCluster {
   }
 
   private RespClient connect(int node) throws IOException {
-    return new RespClient(
-        new InetSocketAddress(getLoopbackAddress(), layout.port(node, Port.CACHE_CLUSTER)));
+    return new RespClient(address(node));
+  }
+
+  private InetSocketAddress address(int node) {
+    return new InetSocketAddress(getLoopbackAddress(), layout.port(node, Port.CACHE_CLUSTER));
   }
 
   private String call(int node, String command) throws IOException {
@@ -153,6 +192,13 @@ final class RunningCluster {
       }
     }
     return sorted;
+  }
+
+  /** Returns the primary of each slot. */
+  public InetSocketAddress[] primaries() throws IOException {
+    try (var client = connect(1)) {
+      return primaries(client);
+    }
   }
 
   private static InetSocketAddress[] primaries(RespClient client) throws IOException {

@@ -1,5 +1,6 @@
 package dev.trimaran.benchmarks.cache.server;
 
+import java.util.ArrayList;
 import dev.trimaran.benchmarks.process.Executables;
 import dev.trimaran.benchmarks.process.Launcher;
 import dev.trimaran.chaos.process.cluster.Program;
@@ -68,6 +69,21 @@ public record CacheProgram(String version, Protocol protocol, Program command) {
             PORT);
     return new CacheProgram(
         "a server that only answers", Protocol.RESP, Program.of("answerer", command));
+  }
+
+  /** Returns this program without the flags that turn its persistence off. */
+  public CacheProgram withDefaultPersistence() {
+    List<String> line = new ArrayList<>(command.command());
+    for (String flag : List.of("--cache-save", "--save", "--appendonly")) {
+      int at = line.indexOf(flag);
+      if (at >= 0) {
+        line.subList(at, at + 2).clear();
+      }
+    }
+    return new CacheProgram(
+        version,
+        protocol,
+        new Program(command.name(), line, command.environment(), command.flags()));
   }
 
   /** Returns whether this program is Redis or Valkey. */

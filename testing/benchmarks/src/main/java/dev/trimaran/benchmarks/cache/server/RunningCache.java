@@ -19,6 +19,8 @@ import java.time.Duration;
 public record RunningCache(Protocol protocol, InetSocketAddress address, ServerProcess process) {
 
   private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
+  private static final Duration RESTART_TIMEOUT = Duration.ofMinutes(10);
+  private static final Duration RESTART_POLL_INTERVAL = Duration.ofMillis(20);
   private static final int TIMEOUT_MILLIS = 2_000;
 
   /** Starts the program in a group, and waits until it responds. */
@@ -30,6 +32,28 @@ public record RunningCache(Protocol protocol, InetSocketAddress address, ServerP
         program.at(address.getPort(), Files.createDirectory(group.directory().resolve("data"))));
     group.await("the server has started", START_TIMEOUT, server::isResponding);
     return server;
+  }
+
+  /**
+   * Stops the server with SIGTERM, restarts it, and checks that it has kept its entries.
+   *
+   * @return the nanoseconds from the start of the process to its first response
+   */
+  public long restart(CacheProgram program, ServerGroup group)
+      throws IOException, InterruptedException {
+    long before = entries();
+    process.signalStop();
+    process.awaitExit(RESTART_TIMEOUT);
+    long from = System.nanoTime();
+    process.start(program.at(address.getPort(), group.directory().resolve("data")));
+    group.await(
+        "the server has restarted", RESTART_TIMEOUT, RESTART_POLL_INTERVAL, this::isResponding);
+    long after = entries();
+    long nanos = System.nanoTime() - from;
+    if (after != before) {
+      throw new IOException("the server restarted with " + after + " of " + before + " entries");
+    }
+    return nanos;
   }
 
   private boolean isResponding() {
