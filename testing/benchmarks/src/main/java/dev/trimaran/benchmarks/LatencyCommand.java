@@ -3,10 +3,12 @@ package dev.trimaran.benchmarks;
 import dev.trimaran.base.Checks;
 import dev.trimaran.benchmarks.cache.latency.CacheLatency;
 import dev.trimaran.benchmarks.cache.server.CacheProgram;
+import dev.trimaran.benchmarks.events.EventLatency;
 import dev.trimaran.benchmarks.harness.Contender;
 import dev.trimaran.benchmarks.harness.Durations;
 import dev.trimaran.benchmarks.harness.SuiteCommand;
 import dev.trimaran.benchmarks.harness.Turn;
+import dev.trimaran.benchmarks.kv.KvLatency;
 import dev.trimaran.benchmarks.latency.LatencyPhase;
 import dev.trimaran.benchmarks.latency.LatencyRun;
 import dev.trimaran.benchmarks.load.LoadGenerator;
@@ -81,9 +83,18 @@ final class LatencyCommand extends SuiteCommand {
       paramLabel = "SECONDS",
       converter = Durations.Seconds.class,
       description =
-          "Duration of the warm-up, and of the phases steady and eviction (default: 10, or 1 with"
-              + " --quick).")
+          "Duration of the phases steady and eviction. Every phase also measures a tenth of this"
+              + " time before and after its work (default: 10, or 1 with --quick).")
   private @Nullable Double seconds;
+
+  @Option(
+      names = "--warm-up",
+      paramLabel = "SECONDS",
+      converter = Durations.Seconds.class,
+      description =
+          "Duration of the load before the first phase of each system (default: 20, or 1 with"
+              + " --quick).")
+  private @Nullable Double warmUp;
 
   @Option(
       names = "--valkey",
@@ -126,6 +137,10 @@ final class LatencyCommand extends SuiteCommand {
     return Objects.requireNonNullElse(seconds, isQuick() ? 1.0 : 10.0);
   }
 
+  private double warmUp() {
+    return Objects.requireNonNullElse(warmUp, isQuick() ? 1.0 : 20.0);
+  }
+
   /** Returns the selected phases that a program takes part in. */
   private List<LatencyPhase> phases(String program) {
     return Stream.of(LatencyPhase.values())
@@ -145,10 +160,11 @@ final class LatencyCommand extends SuiteCommand {
   protected List<Row> rows() {
     requireKnown("system", systems, LatencyPhase::system);
     requireKnown("phase", phaseNames, LatencyPhase::option);
-    Checks.argument(scale() > 0 && scale() <= 100, "--scale must be above 0 and at most 100");
+    Checks.argument(scale() >= 0.01 && scale() <= 100, "--scale must be from 0.01 to 100");
     Checks.argument(seconds() > 0, "--seconds must be positive");
     Checks.argument(
-        !phases(TRIMARAN).isEmpty(), "none of the systems " + systems + " has a phase " + phaseNames);
+        !phases(TRIMARAN).isEmpty(),
+        "none of the systems " + systems + " has a phase " + phaseNames);
     return phases(TRIMARAN).stream().map(LatencyPhase::row).toList();
   }
 
@@ -165,29 +181,38 @@ final class LatencyCommand extends SuiteCommand {
         "Default persistence, and an open loop after %s s of warm-up. The cache has %,.0f hashes and"
             + " receives 10,000 requests per second, 30 %% of them writes; its sorted set has %,.0f"
             + " members. The key-value store has %,.0f values of 1 kB, and the event store %,.0f"
-            + " streams; each receives 2,000 requests per second, half of them writes. Only the"
-            + " saturating load is a closed loop, with 1,000 requests in flight.",
-        Spread.brief(seconds()),
+            + " streams; each receives 2,000 requests per second, half of them writes. The"
+            + " event store's steady phase adds 10,000 streams per second until a merge has ended."
+            + " Only the saturating load is a closed loop, with 1,000 requests in flight.",
+        Spread.brief(warmUp()),
         scale() * CacheLatency.HASHES,
         scale() * CacheLatency.MEMBERS,
-        scale() * 1e6, //KV
-        scale() * 3e6); //EV
+        scale() * KvLatency.KEYS,
+        scale() * EventLatency.STREAMS);
   }
 
   @Override
   protected Contender contender(String name) throws IOException {
     if (name.equals(VALKEY)) {
       CacheProgram program = CacheProgram.valkey(valkey);
-      return contender(name, program.version(), (system, run) -> measureCache(system, run, program));
+      return contender(
+          name, program.version(), (system, run) -> measureCache(system, run, program));
     }
-    //ETCD
+    if (name.equals(ETCD)) {
+      Program program = Program.of(ETCD, List.of(etcd));
+      String version =
+          Executables.version(
+              etcd, "install it (Debian: apt-get install etcd-server), or specify --etcd PATH");
+      return contender(name, version, (_, run) -> new KvLatency(run, program).measure());
+    }
     Launcher launcher = launcher(name);
     return contender(
         name,
         launcher.version(),
         (system, run) -> {
           switch (system) {
-            //CASES
+            case "kv" -> new KvLatency(run, launcher.command(ETCD)).measure();
+            case "events" -> new EventLatency(run, launcher).measure();
             default -> measureCache(system, run, CacheProgram.trimaran(launcher));
           }
         });
@@ -211,10 +236,11 @@ final class LatencyCommand extends SuiteCommand {
   /** Measures one system after the other. If one fails, the others still run. */
   private void measure(List<LatencyPhase> phases, Turn turn, Measurement measurement)
       throws InterruptedException {
+    Duration first = Duration.ofNanos((long) (warmUp() * 1e9));
     Duration steady = Duration.ofNanos((long) (seconds() * 1e9));
     for (String system : phases.stream().map(LatencyPhase::system).distinct().toList()) {
       try (var generator = new LoadGenerator()) {
-        measurement.run(system, new LatencyRun(turn, generator, phases, scale(), steady));
+        measurement.run(system, new LatencyRun(turn, generator, phases, scale(), first, steady));
       } catch (IOException | RuntimeException e) {
         turn.fail(system + ": " + Objects.requireNonNullElse(e.getMessage(), e.toString()));
       }

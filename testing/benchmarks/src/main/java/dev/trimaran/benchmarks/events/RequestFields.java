@@ -33,6 +33,11 @@ final class RequestFields {
     return ByteBufUtil.getBytes(field);
   }
 
+  /** Replaces a buffer's content with the options of an append or a deletion at any revision. */
+  static void anyRevision(ByteBuf options, String stream) {
+    Protobuf.bytes(options.clear().writeBytes(identifier(stream)), 4, new byte[0]);
+  }
+
   /** Writes a gRPC message with a single field. */
   static void field(ByteBuf out, int field, ByteBuf content) {
     int messageStart = GrpcMessage.begin(out);

@@ -1,6 +1,7 @@
 package dev.trimaran.benchmarks.kv;
 
 import dev.trimaran.base.tls.Tls;
+import dev.trimaran.benchmarks.machine.DataFiles;
 import dev.trimaran.benchmarks.machine.Memory;
 import dev.trimaran.chaos.process.cluster.ClusterLayout;
 import dev.trimaran.chaos.process.cluster.Connector;
@@ -11,13 +12,12 @@ import dev.trimaran.chaos.process.cluster.Role;
 import dev.trimaran.chaos.process.cluster.ServerGroup;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A running key-value cluster on free loopback ports. Nodes are numbered from 0. */
@@ -123,13 +123,11 @@ final class Cluster {
 
   /** Returns the size of a node's data directory in bytes. */
   long diskBytes(int node) {
-    return size(layout.dataDirectory(node + 1).toFile());
+    return DataFiles.find(dataDirectory(node), "").stream().mapToLong(File::length).sum();
   }
 
-  /** Unlike {@link Files#walk}, this method tolerates files that the running node deletes. */
-  private static long size(File file) {
-    File[] children = file.listFiles();
-    return children == null ? file.length() : Stream.of(children).mapToLong(Cluster::size).sum();
+  Path dataDirectory(int node) {
+    return layout.dataDirectory(node + 1);
   }
 
   /**

@@ -7,7 +7,7 @@ import dev.trimaran.benchmarks.report.Row;
 public enum LatencyPhase {
   CACHE_STEADY("cache", "steady", "steady"),
   CACHE_SNAPSHOT("cache", "snapshot", "snapshot"),
-  CACHE_SATURATED("cache", "saturated", "snapshot under a saturating load"),
+  CACHE_SATURATED("cache", "saturated", "snapshot at saturation"),
   CACHE_REWRITE("cache", "rewrite", "rewrite of the log"),
   CACHE_SORTED_SET("cache", "sorted-set", "snapshot with a large sorted set"),
   CACHE_RESTART("cache", "restart", "restart"),

@@ -3,7 +3,9 @@ package dev.trimaran.benchmarks.latency;
 import dev.trimaran.benchmarks.harness.Turn;
 import dev.trimaran.benchmarks.load.LoadGenerator;
 import dev.trimaran.benchmarks.load.LoadResult;
+import dev.trimaran.benchmarks.load.LoadShape;
 import dev.trimaran.benchmarks.load.Work;
+import dev.trimaran.benchmarks.load.Workload;
 import dev.trimaran.benchmarks.report.Metric;
 import dev.trimaran.benchmarks.report.Phase;
 import dev.trimaran.benchmarks.report.Row;
@@ -20,10 +22,16 @@ import java.util.Map;
  *
  * @param phases the selected phases
  * @param scale the factor for the size of the data
- * @param steady the length of the warm-up, and of a phase whose work has no end
+ * @param warmUp how long the load runs before the first phase
+ * @param steady the length of a phase whose work has no end
  */
 public record LatencyRun(
-    Turn turn, LoadGenerator generator, List<LatencyPhase> phases, double scale, Duration steady) {
+    Turn turn,
+    LoadGenerator generator,
+    List<LatencyPhase> phases,
+    double scale,
+    Duration warmUp,
+    Duration steady) {
 
   /** The timeout for loading the data, and for the work of a phase. */
   public static final Duration TIMEOUT = Duration.ofMinutes(10);
@@ -52,7 +60,13 @@ public record LatencyRun(
 
   /** Runs the load without measuring it, so that the JIT compilers have seen its requests. */
   public void warmUp(Load load) throws IOException, InterruptedException {
-    load.during(this::waitSteadily);
+    load.during(() -> Thread.sleep(warmUp));
+  }
+
+  /** Makes gRPC calls whose latency is not measured, and throws unless all of them succeed. */
+  public void call(String action, Workload workload, LoadShape shape, long calls)
+      throws IOException, InterruptedException {
+    requireSuccess(action, generator.runCalls(workload, shape, calls, TIMEOUT));
   }
 
   /** Throws unless all requests that prepare a phase have succeeded. */
@@ -106,7 +120,8 @@ public record LatencyRun(
   }
 
   /** Records a phase with the snapshots that all nodes took, and notes any automatic ones. */
-  public void record(LatencyPhase phase, Map<Metric, Number> values, long snapshots, int requested) {
+  public void record(
+      LatencyPhase phase, Map<Metric, Number> values, long snapshots, int requested) {
     values.put(Metric.SNAPSHOTS, snapshots);
     record(phase, values);
     if (snapshots > requested) {

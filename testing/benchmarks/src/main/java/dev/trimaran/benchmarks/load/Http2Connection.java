@@ -1,6 +1,7 @@
 package dev.trimaran.benchmarks.load;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -14,13 +15,18 @@ import io.netty.handler.codec.http2.Http2FrameTypes;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.util.collection.IntObjectHashMap;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One HTTP/2 connection with a fixed number of requests in flight. Each response triggers the next
  * request, which is sent either as a new gRPC call or on a long-lived streaming call. New requests
- * are buffered while responses are being read, and are then sent together in a single write.
+ * are buffered while responses are being read, and are then sent together in a single write. In an
+ * open loop, a client instead stays idle after its response, until the schedule calls for another
+ * request.
  */
 final class Http2Connection extends ByteToMessageDecoder {
 
@@ -42,6 +48,9 @@ final class Http2Connection extends ByteToMessageDecoder {
   private long sendWindow = DEFAULT_WINDOW_BYTES;
   private int initialStreamWindow = DEFAULT_WINDOW_BYTES;
   private int received;
+  private final Deque<Call> idle = new ArrayDeque<>();
+  private @Nullable Future<?> schedule;
+  private long nextDueNanos;
 
   /** The request in flight for one client. The object is reused for the next request. */
   private static final class Call {
@@ -86,10 +95,36 @@ final class Http2Connection extends ByteToMessageDecoder {
     out.writeInt(WINDOW_BYTES);
     for (int i = 0; i < clients.count(); i++) {
       var call = new Call(clients.first() + i, new ReplyState(workload.checkedByteOffset()));
-      open(ctx, call);
-      send(ctx, call);
+      if (run.intervalNanos() > 0) {
+        idle.push(call);
+      } else {
+        open(ctx, call);
+        send(ctx, call);
+      }
     }
     flushPending(ctx);
+    if (run.intervalNanos() > 0) {
+      nextDueNanos = System.nanoTime();
+      schedule =
+          ctx.executor()
+              .scheduleAtFixedRate(() -> sendDue(ctx), 0, run.intervalNanos(), NANOSECONDS);
+    }
+  }
+
+  /** Starts the calls that are due in an open loop, as far as there are idle clients. */
+  private void sendDue(ChannelHandlerContext ctx) {
+    long now = System.nanoTime();
+    while (nextDueNanos - now <= 0 && !run.endsBefore(nextDueNanos) && !idle.isEmpty()) {
+      Call call = idle.pop();
+      open(ctx, call);
+      send(ctx, call);
+      call.startedNanos = nextDueNanos;
+      nextDueNanos += run.intervalNanos();
+    }
+    flushPending(ctx);
+    if (calls.isEmpty() && run.endsBefore(nextDueNanos)) {
+      ctx.close();
+    }
   }
 
   @Override
@@ -101,6 +136,12 @@ final class Http2Connection extends ByteToMessageDecoder {
   @Override
   public void channelInactive(ChannelHandlerContext ctx) {
     release();
+    if (schedule != null) {
+      schedule.cancel(false);
+      if (!calls.isEmpty() || !run.endsBefore(nextDueNanos)) {
+        run.fail("the server closed a connection");
+      }
+    }
     run.onConnectionClosed();
   }
 
@@ -179,7 +220,9 @@ final class Http2Connection extends ByteToMessageDecoder {
     } else if (!status.equals("0")) {
       run.fail("grpc-status " + status);
     }
-    if (more) {
+    if (schedule != null) {
+      idle.push(call);
+    } else if (more) {
       open(ctx, call);
       send(ctx, call);
     } else if (calls.isEmpty()) {

@@ -1,9 +1,9 @@
 package dev.trimaran.benchmarks.load;
 
-import io.netty.channel.ChannelHandler;
 import dev.trimaran.base.tls.Tls;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
@@ -25,11 +25,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs workloads on a single Netty event loop. The load is closed-loop: each client sends its next
- * request as soon as it receives a response.
+ * request as soon as it receives a response. {@link OpenLoop} follows a schedule instead.
  */
 public final class LoadGenerator implements AutoCloseable {
 
-  private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(60);
+  static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(60);
 
   private final EventLoopGroup group =
       new MultiThreadIoEventLoopGroup(
@@ -78,7 +78,7 @@ public final class LoadGenerator implements AutoCloseable {
     return run.result(System.nanoTime() - from);
   }
 
-  private void start(LoadRun run, Workload workload, LoadShape shape) throws InterruptedException {
+  void start(LoadRun run, Workload workload, LoadShape shape) throws InterruptedException {
     int first = 0;
     for (int i = 0; i < shape.connections(); i++) {
       var clients = new Http2Connection.Clients(first, shape.inFlight(i));
@@ -139,7 +139,7 @@ public final class LoadGenerator implements AutoCloseable {
         .getNow();
   }
 
-  private static void await(LoadRun run, Duration limit) throws InterruptedException {
+  static void await(LoadRun run, Duration limit) throws InterruptedException {
     try {
       run.drained().get(limit.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException | ExecutionException e) {

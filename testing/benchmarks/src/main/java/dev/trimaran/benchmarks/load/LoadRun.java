@@ -14,6 +14,8 @@ final class LoadRun {
   private final Histogram micros = new Histogram(MAX_LATENCY_MICROS, 3);
   private final CompletableFuture<Void> drained = new CompletableFuture<>();
   private long remaining;
+  private long intervalNanos;
+  private long stoppedNanos;
   private int open;
   private boolean recording;
   private long errors;
@@ -30,6 +32,28 @@ final class LoadRun {
     this.remaining = calls;
   }
 
+  /** Returns a run in which each connection starts a call at a fixed interval. */
+  static LoadRun scheduled(int connections, long intervalNanos) {
+    var run = new LoadRun(connections, Long.MAX_VALUE);
+    run.intervalNanos = intervalNanos;
+    run.recording = true;
+    return run;
+  }
+
+  /** Returns the time between the calls of a connection, or 0 in a closed loop. */
+  long intervalNanos() {
+    return intervalNanos;
+  }
+
+  /** Returns whether the run was stopped before a call was due. */
+  boolean endsBefore(long dueNanos) {
+    return remaining <= 0 && stoppedNanos - dueNanos < 0;
+  }
+
+  void discardLatencies() {
+    micros.reset();
+  }
+
   void setRecording(boolean on) {
     recording = on;
   }
@@ -37,6 +61,7 @@ final class LoadRun {
   /** Prevents new calls from starting. The run ends when the calls in flight have completed. */
   void stop() {
     remaining = 0;
+    stoppedNanos = System.nanoTime();
   }
 
   /**

@@ -10,6 +10,7 @@ import dev.trimaran.raft.client.etcd.LeaseKeepAliveResponse;
 import dev.trimaran.raft.client.etcd.PutRequest;
 import dev.trimaran.raft.client.etcd.PutResponse;
 import dev.trimaran.raft.client.etcd.ResponseHeader;
+import dev.trimaran.testsupport.Await;
 import io.grpc.Server;
 import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
@@ -19,6 +20,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -32,6 +34,7 @@ class LoadGeneratorTest {
   private final Set<String> keys = ConcurrentHashMap.newKeySet();
   private final AtomicInteger refuseEvery = new AtomicInteger();
   private final Leases leases = new Leases();
+  private volatile CompletableFuture<Void> resumed = CompletableFuture.completedFuture(null);
   private Server server;
 
   @BeforeEach
@@ -43,6 +46,7 @@ class LoadGeneratorTest {
           public void put(PutRequest request, StreamObserver<PutResponse> reply) {
             int call = calls.incrementAndGet();
             keys.add(request.getKey().toStringUtf8() + ":" + request.getValue().size());
+            resumed.join();
             if (refuseEvery.get() > 0 && call % refuseEvery.get() == 0) {
               reply.onError(Status.UNAVAILABLE.asRuntimeException());
               return;
@@ -101,6 +105,22 @@ class LoadGeneratorTest {
       assertThat(result.good()).isEqualTo(90);
       assertThat(result.errors()).isEqualTo(10);
       assertThat(result.firstError()).contains("grpc-status 14");
+    }
+  }
+
+  @Test
+  void anOpenLoopKeepsSendingWhileTheServerDoesNotRespond() throws Exception {
+    resumed = new CompletableFuture<>();
+    try (var generator = new LoadGenerator()) {
+      List<Workload> puts = List.of(Puts.inOrder(new KeySpace(1_000_000), 1));
+      var load = new OpenLoop(generator, puts, shape(1, 1).endpoints(), 1_000);
+      LoadResult result =
+          load.during(() -> {
+            Await.until("20 calls are waiting", () -> keys.size() >= 20);
+            resumed.complete(null);
+          });
+      assertThat(result.errors()).as(result.firstError()).isZero();
+      assertThat(result.good()).isEqualTo(keys.size());
     }
   }
 

@@ -20,6 +20,8 @@ record PageTables(Results results) {
   private static final Pattern VERSION = Pattern.compile("\\d+(\\.\\d+)+");
   private static final Map<String, String> PRODUCTS =
       Map.of(
+          SuiteResult.RELEASED,
+          "Trimaran",
           "valkey",
           "Valkey",
           "redis",
@@ -41,6 +43,17 @@ record PageTables(Results results) {
 
   /** This suite has the same baseline as "events", so its table shows only the ratios to it. */
   private static final String REPEATED_BASELINE = "events-postgres";
+
+  static final String LATENCY = "latency";
+  private static final List<Metric> LATENCY_METRICS =
+      List.of(
+          Metric.P50,
+          Metric.P99,
+          Metric.P999,
+          Metric.MAX,
+          Metric.ERRORS,
+          Metric.WORK_SECONDS,
+          Metric.SNAPSHOTS);
 
   static final String LOCK = "lock and unlock, 1 thread";
   private static final String CLUSTER_SET = "SET 64 B, pipeline 16, RF 2";
@@ -81,6 +94,7 @@ record PageTables(Results results) {
       case "machine" -> "The run: " + results.machine() + ".\n";
       case "headlines" -> headlines();
       case "alone" -> withoutCompetitor();
+      case LATENCY -> latencies(suite(name)) + "\n" + otherResults(suite(name));
       default -> tables(suite(name));
     };
   }
@@ -138,6 +152,49 @@ record PageTables(Results results) {
       }
     }
     return out.toString();
+  }
+
+  /** Returns a line for each phase and program. This table may include the earlier release. */
+  private static String latencies(SuiteResult suite) {
+    List<String> titles = new ArrayList<>(List.of("Phase", "Program"));
+    LATENCY_METRICS.forEach(metric -> titles.add(metric.label()));
+    var out = new StringBuilder(header(titles));
+    for (Row row : suite.rows()) {
+      for (String program : suite.programs().keySet()) {
+        if (suite.spread(row.name(), WARM, program, Metric.ERRORS).count() > 0) {
+          List<String> cells = new ArrayList<>(List.of(row.name(), title(suite, program)));
+          LATENCY_METRICS.forEach(
+              metric -> cells.add(suite.medianText(row.name(), WARM, program, metric)));
+          out.append(line(cells));
+        }
+      }
+    }
+    return out.toString();
+  }
+
+  /** Returns the results of the latency suite that are not latencies, such as a restart's time. */
+  private static String otherResults(SuiteResult suite) {
+    List<String> programs =
+        suite.programs().keySet().stream().filter(name -> !name.equals("etcd")).toList();
+    List<String> titles = new ArrayList<>(List.of("Measurement"));
+    programs.forEach(program -> titles.add(title(suite, program)));
+    var out = new StringBuilder(header(titles));
+    for (Row row : suite.rows()) {
+      for (Metric metric : Metric.values()) {
+        if (!LATENCY_METRICS.contains(metric)
+            && suite.spread(row.name(), WARM, suite.subject(), metric).count() > 0) {
+          List<String> cells = new ArrayList<>(List.of(row.name() + ": " + metric.label()));
+          programs.forEach(
+              program -> cells.add(suite.medianText(row.name(), WARM, program, metric)));
+          out.append(line(cells));
+        }
+      }
+    }
+    return out.toString();
+  }
+
+  private static String title(SuiteResult suite, String program) {
+    return program.equals(suite.subject()) ? "Trimaran" : product(suite, program);
   }
 
   private static String tables(SuiteResult suite) {

@@ -74,7 +74,10 @@ class PerformancePageTest {
     for (SuiteResult suite : results.suites()) {
       assertThat(suite.failures()).as("failures of %s", suite.name()).isEmpty();
       for (Sample sample : suite.samples()) {
-        sample.values().keySet().removeAll(UNPUBLISHED);
+        // In the other suites, an error is a failure, so their errors are all zero.
+        if (!suite.name().equals(PageTables.LATENCY)) {
+          sample.values().keySet().removeAll(UNPUBLISHED);
+        }
         sample
             .values()
             .replaceAll((_, value) -> BigDecimal.valueOf(value).round(PRECISION).doubleValue());

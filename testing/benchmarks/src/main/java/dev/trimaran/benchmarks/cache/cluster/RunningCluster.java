@@ -97,7 +97,9 @@ public final class RunningCluster {
     return layout.running().stream().map(this::address).toList();
   }
 
-  /** Stops a Trimaran node with SIGTERM, and waits until it has handed over its shards and exited. */
+  /**
+   * Stops a Trimaran node with SIGTERM, and waits until it has handed over its shards and exited.
+   */
   public void stop(int node) {
     layout.server(node).signalStop();
     layout.server(node).awaitExit(MOVE_TIMEOUT);

@@ -106,7 +106,7 @@ public final class CacheLatency {
       nodes.awaitIdle();
       cluster.stop(NODES);
       connect(cluster);
-      run.warmUp(load); // The node misses these writes.
+      load.during(run::waitSteadily); // The node misses these writes.
       measure(CLUSTER_RETURN, load, () -> join(cluster, NODES), 0);
     }
     measure(CLUSTER_ADD, load, () -> join(cluster, NODES + 1), 0);

@@ -39,9 +39,11 @@ record Request(Kind kind, int number, long dueNanos, boolean isRetry) {
     this(kind, number, dueNanos, false);
   }
 
-  /** A hash has two short fields, and one of 50 to 3,000 bytes with a mean of 240 bytes. */
+  /** A hash has two short fields, and one of 50 to about 3,000 bytes with a mean of 240 bytes. */
   private static Template write(int cell) {
-    double exponent = (cell / GRID + 0.5) * (cell % GRID + 0.5) / (GRID * GRID);
+    int row = cell / GRID;
+    int column = cell % GRID;
+    double exponent = (row + 0.5) * (column + 0.5) / (GRID * GRID);
     String cart = "c".repeat((int) (50 * Math.pow(64, exponent)));
     return new Template(
         KEY, "HSET", KEY, "user", "u1234567", "seen", "1700000000000000000", "cart", cart);

@@ -1,11 +1,11 @@
 package dev.trimaran.benchmarks.cache.server;
 
-import java.util.ArrayList;
 import dev.trimaran.benchmarks.process.Executables;
 import dev.trimaran.benchmarks.process.Launcher;
 import dev.trimaran.chaos.process.cluster.Program;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -3,6 +3,7 @@ package dev.trimaran.benchmarks.cache.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.benchmarks.process.Launcher;
 import dev.trimaran.chaos.process.cluster.Program;
 import dev.trimaran.chaos.process.cluster.ServerGroup;
 import dev.trimaran.chaos.process.cluster.UnavailableException;
@@ -31,6 +32,14 @@ class CacheProgramTest {
   @Test
   void theDescriptionIncludesTheVersionAndFlags() {
     assertThat(PROGRAM.describe()).isEqualTo("one 1.0: --listen h:PORT --dir DIR \"\"");
+  }
+
+  @Test
+  void defaultPersistenceRemovesOnlyTheFlagsThatTurnItOff() {
+    CacheProgram program = CacheProgram.trimaran(new Launcher(Path.of("trimaran"), "1.0"));
+
+    assertThat(program.withDefaultPersistence().describe())
+        .isEqualTo("1.0: server --roles cache --cache-listen 127.0.0.1:PORT --data-dir DIR");
   }
 
   @Test
