@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * never visits an unchanged key. Changes made exactly at the compacted revision stay in the log,
  * because a watch may start at that revision and must receive all of its changes, including
  * deletes.
+ *
+ * <p>A put frees its predecessor through its own link. Only a deletion searches the index, which
+ * costs many times as much in a large store.
  */
 final class Compactor {
 
@@ -69,12 +72,14 @@ final class Compactor {
     }
     long position = Math.max(log.start(), next);
     long stop = Math.min(log.end(), position + limit);
-    // Compacting a key walks all its retained versions, of which a lock or a counter has many.
+    // A deletion walks all retained versions of its key, of which a lock has many.
     Set<ByteBuffer> done = new HashSet<>();
     while (position < stop && log.get(position).modRevision() <= upTo) {
-      byte[] key = log.get(position).key();
-      if (done.add(ByteBuffer.wrap(key))) {
-        compactKey(key, upTo);
+      Version version = log.get(position);
+      if (!version.isTombstone()) {
+        freeBefore(version);
+      } else if (done.add(ByteBuffer.wrap(version.key()))) {
+        compactKey(version.key(), upTo);
       }
       position++;
     }
@@ -83,6 +88,16 @@ final class Compactor {
       completedRevision = upTo;
     }
     log.dropBefore(Math.min(position, log.firstFrom(upTo)));
+  }
+
+  private void freeBefore(Version kept) {
+    // Every link is cut, so that a response which refers to one version retains no others.
+    Version newer = kept;
+    for (Version freed = kept.previous(); freed != null; freed = freed.previous()) {
+      size.free(freed);
+      newer.dropPrevious();
+      newer = freed;
+    }
   }
 
   private void compactKey(byte[] key, long upTo) {
@@ -96,13 +111,7 @@ final class Compactor {
     if (kept == null) {
       return;
     }
-    // Every link is cut, so that a response which refers to one version retains no others.
-    Version newer = kept;
-    for (Version freed = kept.previous(); freed != null; freed = freed.previous()) {
-      size.free(freed);
-      newer.dropPrevious();
-      newer = freed;
-    }
+    freeBefore(kept);
     if (kept.isTombstone()) {
       size.free(kept);
       if (kept.modRevision() == upTo) {
