@@ -2,7 +2,6 @@ package dev.trimaran.raft.kv.api;
 
 import com.google.protobuf.MessageLite;
 import dev.trimaran.raft.client.etcd.LeaseCheckpointRequest;
-import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.kv.machine.KvCommand;
 import io.grpc.stub.StreamObserver;
 import java.util.Objects;
@@ -15,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Ensures that a compaction finishes freeing memory even when the store is idle. The store frees a
  * limited amount of memory each time it applies a batch of log entries, so it makes no progress
- * without writes. When there are no writes, for example because the store is full, the leader
- * proposes no-op commands to keep the compaction going.
+ * without writes. A node therefore proposes no-op commands until its own compaction has finished.
+ * The leader's would not be enough, because a follower may apply several of them as one batch.
  */
 final class PhysicalCompaction {
 
@@ -38,12 +37,12 @@ final class PhysicalCompaction {
   }
 
   /**
-   * Starts proposing no-op commands if this node is the leader and a compaction is unfinished.
-   * Called several times per second.
+   * Starts proposing no-op commands if there is a leader and a compaction is unfinished. Called
+   * several times per second.
    */
   void tick() {
-    boolean isLeader = services.node().view().role() == Role.LEADER;
-    if (isLeader && !services.reader().isCompacted() && proposing.compareAndSet(false, true)) {
+    boolean hasLeader = services.node().view().leader() != null;
+    if (hasLeader && !services.reader().isCompacted() && proposing.compareAndSet(false, true)) {
       proposeNoOps(MAX_NO_OPS);
     }
   }
