@@ -71,6 +71,9 @@ public final class Applier implements Poller {
 
   private static final long SMALL_SNAPSHOT_BYTES = 16L << 20;
 
+  /** A batch of this many entries takes no further ones, so that its first replies are not late. */
+  private static final int MAX_MERGED_ENTRIES = 256;
+
   private final ReplicatedState machine;
   private final Disk disk;
   private final StorageIdentity identity;
@@ -90,6 +93,13 @@ public final class Applier implements Poller {
    * loop writes this field.
    */
   private volatile boolean needsWake;
+
+  /**
+   * The entries taken from the inbox that form the next batch; empty between polls. A state machine
+   * may do a slice of background work after each batch. If every small batch of a backlog paid for
+   * its own slice, the backlog would grow until all of that work was done.
+   */
+  private List<Entry> merged = new ArrayList<>();
 
   /** The entries that the state machine has postponed, in log order. */
   private final Deque<List<Entry>> postponed = new ArrayDeque<>();
@@ -252,7 +262,7 @@ public final class Applier implements Poller {
       try {
         needsWake = false;
         applyPostponed();
-        inbox.drain(this::work);
+        drainInbox();
       } finally {
         applyLock.unlock();
       }
@@ -271,7 +281,7 @@ public final class Applier implements Poller {
       return;
     }
     try {
-      inbox.drain(this::work);
+      drainInbox();
       apply(entries);
     } finally {
       applyLock.unlock();
@@ -292,14 +302,35 @@ public final class Applier implements Poller {
     waiting.clear();
   }
 
+  private void drainInbox() {
+    inbox.drain(this::work);
+    applyMerged();
+  }
+
   private void work(Work work) {
     switch (work) {
-      case Apply apply -> apply(apply.entries());
+      case Apply apply -> {
+        merged.addAll(apply.entries());
+        if (merged.size() >= MAX_MERGED_ENTRIES) {
+          applyMerged();
+        }
+      }
       case Await await -> {
         waiting.add(await);
         serveReads();
       }
-      case Restore restore -> restore(restore);
+      case Restore restore -> {
+        applyMerged();
+        restore(restore);
+      }
+    }
+  }
+
+  private void applyMerged() {
+    if (!merged.isEmpty()) {
+      List<Entry> entries = merged;
+      merged = new ArrayList<>();
+      apply(entries);
     }
   }
 
