@@ -7,9 +7,11 @@ import dev.trimaran.events.node.model.CallThreads;
 import dev.trimaran.io.loop.EventLoopThreads;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.IoEventLoop;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.ServerChannel;
+import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.epoll.EpollIoHandler;
@@ -17,6 +19,7 @@ import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.RejectedExecutionHandlers;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -44,7 +47,7 @@ public record ClientLoops(
     // Use half of the processors, and leave the rest for replicating and applying the log.
     int threads = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
     var loopThreads = new EventLoopThreads("clients");
-    var group = new MultiThreadIoEventLoopGroup(threads, loopThreads, handlers);
+    var group = new YieldingGroup(threads, loopThreads, handlers);
     loopThreads.setGroup(group);
     var acceptor =
         new MultiThreadIoEventLoopGroup(
@@ -56,6 +59,31 @@ public record ClientLoops(
         acceptor,
         loopThreads,
         epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class);
+  }
+
+  /**
+   * Event loops that read their sockets even while tasks keep arriving. A large response is written
+   * by tasks that each submit the next one, and by default Netty runs tasks for a whole second.
+   */
+  private static final class YieldingGroup extends MultiThreadIoEventLoopGroup {
+
+    /** Netty compares this limit with the clock after every 64 tasks. */
+    private static final long MAX_TASK_TIME_MS = 2;
+
+    YieldingGroup(int threads, EventLoopThreads factory, IoHandlerFactory handlers) {
+      super(threads, factory, handlers);
+    }
+
+    @Override
+    protected IoEventLoop newChild(Executor executor, IoHandlerFactory handlers, Object... args) {
+      return new SingleThreadIoEventLoop(
+          this,
+          executor,
+          handlers,
+          Integer.MAX_VALUE,
+          RejectedExecutionHandlers.reject(),
+          MAX_TASK_TIME_MS);
+    }
   }
 
   /**
