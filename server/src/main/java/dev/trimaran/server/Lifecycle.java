@@ -46,9 +46,10 @@ final class Lifecycle {
       CacheHeap.tune();
     }
     String name = config.member().name();
+    AtomicBoolean stopping = new AtomicBoolean();
     RunningRoles node;
     try {
-      node = RunningRoles.start(config, tls);
+      node = startRoles(config, tls, stopping);
     } catch (NodeRemovedException e) {
       logRemoval(config);
       Thread.ofPlatform().start(() -> System.exit(0));
@@ -63,9 +64,6 @@ final class Lifecycle {
       LOG.error("{} cannot start", name, e);
       return false;
     }
-    AtomicBoolean stopping = new AtomicBoolean();
-    Runtime.getRuntime()
-        .addShutdownHook(new Thread(() -> stop(node, name, stopping), "trimaran-stop"));
     var unusedStopped =
         node.anyStopped()
             .whenComplete((result, failure) -> {
@@ -82,6 +80,26 @@ final class Lifecycle {
             });
     var unusedPublished = node.ready().thenRun(() -> announce(config, node, dialect, out));
     return true;
+  }
+
+  /**
+   * Starts the roles. A signal during the cache's load shuts the stores down gracefully, because
+   * they may already lead their groups. The load itself is abandoned, as in a crash.
+   */
+  private static RunningRoles startRoles(ServerConfig config, ServerTls tls, AtomicBoolean stopping)
+      throws IOException {
+    String name = config.member().name();
+    try {
+      return RunningRoles.startProcess(
+          config,
+          tls,
+          node ->
+              Runtime.getRuntime()
+                  .addShutdownHook(new Thread(() -> stop(node, name, stopping), "trimaran-stop")));
+    } catch (IOException | RuntimeException | Error e) {
+      stopping.set(true); // The roles have been closed.
+      throw e;
+    }
   }
 
   private static void logRemoval(ServerConfig config) {

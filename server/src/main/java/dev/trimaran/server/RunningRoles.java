@@ -17,6 +17,7 @@ import dev.trimaran.server.kv.KvServer;
 import dev.trimaran.server.metrics.MemoryMetrics;
 import dev.trimaran.server.tls.ServerTls;
 import io.prometheus.metrics.model.registry.MultiCollector;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +36,10 @@ public final class RunningRoles implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger("trimaran");
 
-  private @Nullable CacheServer cache;
+  /** Null until the cache has loaded its data, while the stores may already be serving. */
+  private volatile @Nullable CacheServer cache;
+
+  private @Nullable CompletableFuture<CacheServer> cacheLoad;
   private @Nullable RaftHost host;
   private @Nullable EventServer events;
   private @Nullable KvServer store;
@@ -46,6 +50,7 @@ public final class RunningRoles implements AutoCloseable {
   private final Dashboard dashboard;
   private final ServerTls tls;
   private @Nullable Consumer<KvServer> afterStore;
+  private Consumer<RunningRoles> whileCacheLoads = unused -> {};
 
   private RunningRoles(ServerConfig config, ServerTls tls) {
     this.tls = tls;
@@ -53,8 +58,9 @@ public final class RunningRoles implements AutoCloseable {
   }
 
   /**
-   * Starts all configured roles. If one role fails to start, the roles that have already started
-   * are stopped.
+   * Starts all configured roles. The stores serve their clients while the cache still loads its
+   * data, but this method waits for the cache too. If one role fails to start, the roles that have
+   * already started are stopped.
    *
    * @throws IOException if a file cannot be opened or a TCP port cannot be bound; the message
    *     suggests a remedy
@@ -72,6 +78,18 @@ public final class RunningRoles implements AutoCloseable {
       throws IOException {
     RunningRoles running = new RunningRoles(config, tls);
     running.afterStore = afterStore;
+    return start(running, config, running.dashboard.instruments());
+  }
+
+  /**
+   * Passes the roles to {@code onStoresServing} before it waits for the cache to load. From then
+   * on, a process that is about to exit may {@link #close} them.
+   */
+  static RunningRoles startProcess(
+      ServerConfig config, ServerTls tls, Consumer<RunningRoles> onStoresServing)
+      throws IOException {
+    RunningRoles running = new RunningRoles(config, tls);
+    running.whileCacheLoads = onStoresServing;
     return start(running, config, running.dashboard.instruments());
   }
 
@@ -97,6 +115,10 @@ public final class RunningRoles implements AutoCloseable {
     } catch (IOException | RuntimeException | Error e) {
       // If the node was stopped during its start, the exception is only a symptom of that.
       Optional<Throwable> cause = Optional.ofNullable(running.host).flatMap(RaftHost::failure);
+      if (running.cacheLoad != null) {
+        // A load cannot be canceled, and the cache must release its ports and files.
+        running.cacheLoad.handle((started, failure) -> true).join();
+      }
       running.close();
       if (running.isRemoved()) {
         throw new NodeRemovedException();
@@ -129,19 +151,39 @@ public final class RunningRoles implements AutoCloseable {
       metrics.add(Scrubs.metrics(opened));
     }
     if (config.roles().contains(Role.CACHE)) {
-      CacheServer started = CacheServer.start(config, tls, opened, instruments, memory);
-      cache = started;
-      metrics.add(started.metrics());
-      checks = started.checks();
+      cacheLoad =
+          CacheServer.startInBackground(config, tls, opened, instruments, memory)
+              .whenComplete((started, failure) -> cache = started);
+      metrics.add(() ->
+          cache instanceof CacheServer loaded ? loaded.metrics().collect() : MetricSnapshots.of());
+      checks =
+          Map.of(
+              "cache",
+              () ->
+                  cache instanceof CacheServer loaded
+                      ? loaded.notReadyReason()
+                      : "the cache is loading its data");
+    }
+    if (opened != null) {
+      startStores(opened, config, metrics, checks);
+    }
+    whileCacheLoads.accept(this);
+    if (cacheLoad != null) {
+      CacheServer started = CacheServer.await(cacheLoad);
       HostPort probes = config.client().metricsListen().orElse(null);
       if (probes != null && config.roles().size() == 1) {
         started.openProbePort(probes, List.copyOf(metrics), memory);
       }
     }
-    if (opened == null) {
-      return memory;
-    }
+    return memory;
+  }
 
+  private void startStores(
+      RaftHost opened,
+      ServerConfig config,
+      List<MultiCollector> metrics,
+      Map<String, Supplier<String>> checks)
+      throws IOException {
     Scrubs.includeClusterFile(opened);
     if (config.roles().contains(Role.EVENTS)) {
       EventServer started = EventServer.start(opened, config, List.copyOf(metrics), checks);
@@ -156,7 +198,6 @@ public final class RunningRoles implements AutoCloseable {
     if (store == null && events == null && config.client().isListenGiven()) {
       memberPort = MemberPort.open(opened, config);
     }
-    return memory;
   }
 
   /** Returns the host of the Raft groups, or null if this node runs none. */

@@ -37,8 +37,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -132,6 +133,34 @@ public final class CacheServer implements AutoCloseable {
       Instruments instruments,
       MemoryAccount memory)
       throws IOException {
+    return await(startInBackground(config, tls, host, instruments, memory));
+  }
+
+  /** Waits for the result of {@link #startInBackground}, and throws its failure. */
+  public static CacheServer await(CompletableFuture<CacheServer> started) throws IOException {
+    try {
+      return started.join();
+    } catch (CompletionException e) {
+      switch (e.getCause()) {
+        case IOException failure -> throw failure;
+        case RuntimeException failure -> throw failure;
+        case Error failure -> throw failure;
+        case null, default -> throw e;
+      }
+    }
+  }
+
+  /**
+   * Like {@link #start}, but loads the data on another thread. The other roles may open their ports
+   * as soon as this method returns.
+   */
+  public static CompletableFuture<CacheServer> startInBackground(
+      ServerConfig config,
+      ServerTls tls,
+      @Nullable RaftHost host,
+      Instruments instruments,
+      MemoryAccount memory)
+      throws IOException {
     boolean isOnlyRole = config.roles().equals(Set.of(ServerConfig.Role.CACHE));
 
     ServerConfig.Ring ring = config.cache().ring().orElse(null);
@@ -143,49 +172,63 @@ public final class CacheServer implements AutoCloseable {
       var outside =
           new CacheNode.Outside(
               new SystemClock(), new SystemRandomness(), instruments.disks().apply(disk));
-      if (ring == null) {
-        CacheNode node =
-            CacheNode.start(config.cache().config(), outside, memory, null, encryption);
-        if (host != null) {
-          host.memberService().access().useCache(node::restrictsAccess);
-        }
-        return new CacheServer(disk, tls, node, null, isOnlyRole);
-      }
-      var started = new AtomicReference<@Nullable CacheServer>();
+      var started = new CompletableFuture<CacheServer>();
       if (host != null) {
-        // The gate must exist as soon as the group runs, or a member could leave with its data.
-        host.members()
-            .addGate(member -> {
-              CacheServer running = started.get();
-              return running == null ? "cache: starting" : running.waitsFor(member);
-            });
+        connectToMembers(host, started, ring != null);
       }
-      RaftTable table = host == null ? null : new RaftTable(host, ring.node().rules());
+      RaftTable table =
+          host == null || ring == null ? null : new RaftTable(host, ring.node().rules());
       ClusterSetup setup =
-          new ClusterSetup(
-              table == null ? ring.node() : ring.node().withFounders(table.voters()),
-              ring.clusterListen().resolve(),
-              ring.busListen().resolve(),
-              ring.secret().value(),
-              table,
-              instruments.faults());
-      CacheServer server =
-          new CacheServer(
-              disk,
-              tls,
-              CacheNode.start(config.cache().config(), outside, memory, setup, encryption),
-              table,
-              isOnlyRole);
-      started.set(server);
-      if (host != null) {
-        host.memberService().access().useCache(server.node::restrictsAccess);
-        host.memberService().onLost(server::declareLost);
-      }
-      return server;
+          ring == null
+              ? null
+              : new ClusterSetup(
+                  table == null ? ring.node() : ring.node().withFounders(table.voters()),
+                  ring.clusterListen().resolve(),
+                  ring.busListen().resolve(),
+                  ring.secret().value(),
+                  table,
+                  instruments.faults());
+      Supplier<CacheServer> load =
+          () -> {
+            try {
+              CacheNode node =
+                  CacheNode.start(config.cache().config(), outside, memory, setup, encryption);
+              return new CacheServer(disk, tls, node, table, isOnlyRole);
+            } catch (IOException e) {
+              throw new CompletionException(e);
+            }
+          };
+      return started
+          .completeAsync(load, Thread.ofPlatform().name("cache-start")::start)
+          .whenComplete((server, failure) -> {
+            if (failure != null) {
+              disk.close();
+            }
+          });
     } catch (IOException | RuntimeException e) {
       disk.close();
       throw e;
     }
+  }
+
+  /** Members can change while the cache loads, so these rules must hold before it has started. */
+  private static void connectToMembers(
+      RaftHost host, CompletableFuture<CacheServer> started, boolean isClustered) {
+    // The files that are being loaded may define users.
+    host.memberService()
+        .access()
+        .useCache(() -> !isLoaded(started) || started.resultNow().node.restrictsAccess());
+    if (isClustered) {
+      // The gate must exist as soon as the group runs, or a member could leave with its data.
+      host.members()
+          .addGate(member ->
+              isLoaded(started) ? started.resultNow().waitsFor(member) : "cache: starting");
+      host.memberService().onLost(name -> started.thenCompose(server -> server.declareLost(name)));
+    }
+  }
+
+  private static boolean isLoaded(Future<CacheServer> started) {
+    return started.state() == Future.State.SUCCESS;
   }
 
   private static @Nullable ListenerTls busTls(ServerTls tls) {
@@ -247,7 +290,7 @@ public final class CacheServer implements AutoCloseable {
   }
 
   /** Returns the reason why the cache is not ready, or an empty string if it is ready. */
-  private String notReadyReason() {
+  public String notReadyReason() {
     if (node.stopped().isDone()) {
       return "the cache has stopped";
     }

@@ -137,7 +137,7 @@ public final class Readiness {
     if (member.eventsPort() != 0) {
       await(member, member.events(), events, READY_PATH, attempts);
     }
-    if (layout.hasRing() && !cluster.isLeaving(member)) {
+    if (member.cachePort() != 0 && !cluster.isLeaving(member)) {
       // The probe is on the store's port, so it needs no credentials of the cache.
       String path = member.isAdded() ? "/readyz" : "/readyz/cache";
       await(member, member.client(), store, path, attempts);
