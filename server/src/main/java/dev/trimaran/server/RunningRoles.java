@@ -14,6 +14,7 @@ import dev.trimaran.server.host.RaftHost;
 import dev.trimaran.server.host.Scrubs;
 import dev.trimaran.server.identity.NodeRemovedException;
 import dev.trimaran.server.kv.KvServer;
+import dev.trimaran.server.metrics.LoopDelays;
 import dev.trimaran.server.metrics.MemoryMetrics;
 import dev.trimaran.server.tls.ServerTls;
 import io.prometheus.metrics.model.registry.MultiCollector;
@@ -49,6 +50,7 @@ public final class RunningRoles implements AutoCloseable {
 
   private final Dashboard dashboard;
   private final ServerTls tls;
+  private final LoopDelays delays = new LoopDelays(System::nanoTime);
   private @Nullable Consumer<KvServer> afterStore;
   private Consumer<RunningRoles> whileCacheLoads = unused -> {};
 
@@ -133,6 +135,8 @@ public final class RunningRoles implements AutoCloseable {
   private MemoryAccount startAll(ServerConfig config, Instruments instruments) throws IOException {
     List<MultiCollector> metrics = new ArrayList<>();
     metrics.add(tls::metrics);
+    metrics.add(delays);
+    delays.start();
     Map<String, Supplier<String>> checks = Map.of();
     // Open the Raft host first. It detects a data directory that belongs to another node, and this
     // must happen before the cache creates files there.
@@ -194,6 +198,7 @@ public final class RunningRoles implements AutoCloseable {
     if (config.roles().contains(Role.KV)) {
       store = store == null ? new KvServer(opened, config) : store;
       store.listen(List.copyOf(metrics), checks);
+      store.watchLoops(delays);
     }
     if (store == null && events == null && config.client().isListenGiven()) {
       memberPort = MemberPort.open(opened, config);
@@ -306,6 +311,7 @@ public final class RunningRoles implements AutoCloseable {
    */
   @Override
   public void close() {
+    delays.close();
     if (cache != null) {
       cache.leave();
     }

@@ -38,6 +38,7 @@ import dev.trimaran.server.metrics.CommitMetrics;
 import dev.trimaran.server.metrics.Exposition;
 import dev.trimaran.server.metrics.GrpcMetrics;
 import dev.trimaran.server.metrics.KvMetrics;
+import dev.trimaran.server.metrics.LoopDelays;
 import dev.trimaran.server.metrics.RequestCounts;
 import dev.trimaran.server.metrics.RoundTripMetrics;
 import dev.trimaran.server.plain.DirectCalls;
@@ -167,6 +168,12 @@ public final class KvServer implements AutoCloseable {
             new HttpRoutes(routes(health, exposition::scrape)));
     listening = new Listening(health, gateway, ports);
     roundTrips.start();
+  }
+
+  /** Reports the delays of this role's event loops. Call this method after {@link #listen}. */
+  public void watchLoops(LoopDelays delays) {
+    delays.watch(ServerConfig.Role.KV, node::probeLoops);
+    Objects.requireNonNull(listening).ports.watchLoops(delays, ServerConfig.Role.KV);
   }
 
   /** Returns a port for a client in this JVM. */

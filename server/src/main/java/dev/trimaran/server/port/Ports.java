@@ -15,6 +15,7 @@ import dev.trimaran.server.http.HttpPostHandler;
 import dev.trimaran.server.http.HttpRoutes;
 import dev.trimaran.server.http.PortTls;
 import dev.trimaran.server.http.SharedPort;
+import dev.trimaran.server.metrics.LoopDelays;
 import dev.trimaran.server.probe.StartupProbes;
 import dev.trimaran.server.tls.ServerTls;
 import io.grpc.Server;
@@ -316,6 +317,11 @@ public final class Ports implements AutoCloseable {
 
   private static String reason(IOException e) {
     return String.valueOf(e.getCause() == null ? e.getMessage() : e.getCause().getMessage());
+  }
+
+  /** Reports the delays of the event loops that serve the clients. */
+  public void watchLoops(LoopDelays delays, ServerConfig.Role role) {
+    loops.group().forEach(loop -> delays.watchSockets(role, loop));
   }
 
   public List<Integer> clientPorts() {

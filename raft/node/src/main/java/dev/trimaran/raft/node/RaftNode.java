@@ -135,6 +135,16 @@ public interface RaftNode extends AutoCloseable {
   CompletableFuture<Long> takeSnapshot();
 
   /**
+   * Passes a task through the queues of the Raft loop and the apply loop, in order to measure their
+   * delay. A node that has stopped may never run the task.
+   *
+   * @hidden for Trimaran's own modules
+   */
+  default void probeLoops(Runnable task) {
+    task.run();
+  }
+
+  /**
    * Returns a reader for the committed log.
    *
    * @throws IllegalStateException if the group does not use {@link

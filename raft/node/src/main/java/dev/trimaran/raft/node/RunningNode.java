@@ -152,6 +152,11 @@ sealed class RunningNode implements RaftNode permits KeptNode {
   }
 
   @Override
+  public void probeLoops(Runnable task) {
+    context.inbox().execute(() -> runtime.applier().inbox().execute(task));
+  }
+
+  @Override
   public void onRoleChange(RoleListener listener) {
     context.inbox().execute(() -> runtime.driver().listen(listener::changed));
   }
