@@ -194,6 +194,7 @@ public final class RunningRoles implements AutoCloseable {
       events = started;
       checks = started.checks();
       metrics.add(started.metrics());
+      started.watchLoops(delays);
     }
     if (config.roles().contains(Role.KV)) {
       store = store == null ? new KvServer(opened, config) : store;

@@ -47,6 +47,7 @@ import dev.trimaran.server.member.MemberAccess;
 import dev.trimaran.server.metrics.EventMetrics;
 import dev.trimaran.server.metrics.Exposition;
 import dev.trimaran.server.metrics.KurrentMetrics;
+import dev.trimaran.server.metrics.LoopDelays;
 import dev.trimaran.server.metrics.RequestCounts;
 import dev.trimaran.server.port.ClientLoops;
 import dev.trimaran.server.port.Ports;
@@ -428,6 +429,12 @@ public final class EventServer implements AutoCloseable {
   /** Returns the event store's Prometheus metrics. */
   public EventMetrics metrics() {
     return new EventMetrics(node, groups, kurrent);
+  }
+
+  /** Reports the delays of this role's event loops. */
+  public void watchLoops(LoopDelays delays) {
+    delays.watch(ServerConfig.Role.EVENTS, node.raft()::probeLoops);
+    ports.watchLoops(delays, ServerConfig.Role.EVENTS);
   }
 
   /** Returns the address that clients connect to. */
