@@ -174,6 +174,7 @@ public final class RunningRoles implements AutoCloseable {
     whileCacheLoads.accept(this);
     if (cacheLoad != null) {
       CacheServer started = CacheServer.await(cacheLoad);
+      started.watchLoops(delays);
       HostPort probes = config.client().metricsListen().orElse(null);
       if (probes != null && config.roles().size() == 1) {
         started.openProbePort(probes, List.copyOf(metrics), memory);

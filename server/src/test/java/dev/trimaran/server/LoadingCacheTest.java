@@ -90,6 +90,10 @@ class LoadingCacheTest {
       start.get();
       assertThat(get(store, "/readyz")).contains(" 200 ");
       assertThat(get(store, "/metrics")).contains("trimaran_cache_keys");
+      for (String role : List.of("kv", "events", "cache")) {
+        assertThat(get(store, "/metrics"))
+            .contains("trimaran_event_loop_max_delay_seconds{role=\"" + role + "\"}");
+      }
     } finally {
       mayLoad.complete(null);
       start.get().close();

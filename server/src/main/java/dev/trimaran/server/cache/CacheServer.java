@@ -24,6 +24,7 @@ import dev.trimaran.server.http.HttpRoutes;
 import dev.trimaran.server.http.PortTls;
 import dev.trimaran.server.metrics.CacheMetrics;
 import dev.trimaran.server.metrics.Exposition;
+import dev.trimaran.server.metrics.LoopDelays;
 import dev.trimaran.server.port.Ports;
 import dev.trimaran.server.tls.ServerTls;
 import io.prometheus.metrics.model.registry.MultiCollector;
@@ -332,6 +333,11 @@ public final class CacheServer implements AutoCloseable {
   /** Returns the cache's Prometheus metrics. */
   public CacheMetrics metrics() {
     return new CacheMetrics(node);
+  }
+
+  /** Reports the delay of the cache's event loop. */
+  public void watchLoops(LoopDelays delays) {
+    delays.watchSockets(ServerConfig.Role.CACHE, node.eventLoop());
   }
 
   /** Returns this node's statistics. */

@@ -38,6 +38,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -340,6 +341,15 @@ public final class CacheNode implements AutoCloseable {
   /** Opens an in-process client for the given database. */
   Inside inside(int database) {
     return execution.inside(database);
+  }
+
+  /**
+   * Returns the event loop, in order to measure its delay.
+   *
+   * @hidden for Trimaran's own modules
+   */
+  public ScheduledExecutorService eventLoop() {
+    return loop;
   }
 
   MemoryPool clientMemory() {
