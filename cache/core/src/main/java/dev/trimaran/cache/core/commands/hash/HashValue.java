@@ -99,14 +99,10 @@ public final class HashValue implements CollectionValue, Sampleable {
     if (table == null) {
       result.list = list.copy();
     } else {
-      PackedTable copied = new PackedTable(seed);
-      result.table = copied;
-      forEach(copied::put);
+      result.table = table.copy();
     }
     if (expiryTimes != null) {
-      RankedMembers copied = new RankedMembers(seed);
-      expiryTimes.forEach(copied::put);
-      result.expiryTimes = copied;
+      result.expiryTimes = expiryTimes.copy();
     }
     return result;
   }

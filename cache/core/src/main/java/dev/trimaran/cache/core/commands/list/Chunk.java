@@ -26,6 +26,9 @@ final class Chunk {
   private int tail;
   private int count;
 
+  /** Whether a {@link #copy} may use the same array. */
+  private boolean isShared;
+
   /** Creates an empty chunk with its free space on the side where elements will be added. */
   Chunk(int capacity, boolean left) {
     data = new byte[Math.max(INITIAL_BYTES, capacity)];
@@ -34,9 +37,11 @@ final class Chunk {
   }
 
   private Chunk(Chunk other) {
-    data = Arrays.copyOfRange(other.data, other.head, other.tail);
-    tail = data.length;
+    data = other.data;
+    head = other.head;
+    tail = other.tail;
     count = other.count;
+    isShared = true;
   }
 
   int count() {
@@ -62,7 +67,15 @@ final class Chunk {
   }
 
   Chunk copy() {
+    isShared = true;
     return new Chunk(this);
+  }
+
+  private void unshare() {
+    if (isShared) {
+      data = data.clone();
+      isShared = false;
+    }
   }
 
   /** Returns the encoded size of an element of the given length. */
@@ -75,6 +88,7 @@ final class Chunk {
   }
 
   void addFirst(View element) {
+    unshare();
     int size = size(element.length());
     if (head < size) {
       makeRoom(size, true);
@@ -85,6 +99,7 @@ final class Chunk {
   }
 
   void addLast(View element) {
+    unshare();
     int size = size(element.length());
     if (data.length - tail < size) {
       makeRoom(size, false);
@@ -99,6 +114,7 @@ final class Chunk {
    * element.
    */
   int insert(int at, View element) {
+    unshare();
     int size = size(element.length());
     int fromHead = at - head;
     if (data.length - tail < size) {
@@ -123,6 +139,7 @@ final class Chunk {
       count--;
       return head;
     }
+    unshare();
     System.arraycopy(data, at + size, data, at, tail - at - size);
     tail -= size;
     count--;

@@ -95,9 +95,7 @@ public final class SetValue implements CollectionValue, Sampleable {
     if (list != null) {
       result.list = list.copy();
     } else {
-      PackedTable copied = new PackedTable(seed);
-      result.table = copied;
-      forEach(copied::put);
+      result.table = table().copy();
     }
     return result;
   }

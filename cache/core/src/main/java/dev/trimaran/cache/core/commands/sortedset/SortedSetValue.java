@@ -22,7 +22,6 @@ public final class SortedSetValue implements CollectionValue, Sampleable {
 
   private static final int SHALLOW_BYTES = Bytes.OBJECT_HEADER + 24;
 
-  private final long seed;
   private final RankedMembers members;
   private boolean reportsListpack = true;
 
@@ -33,8 +32,11 @@ public final class SortedSetValue implements CollectionValue, Sampleable {
    * @param seed the seed of the hash function; clients must not know the seed
    */
   public SortedSetValue(long seed) {
-    this.seed = seed;
-    members = new RankedMembers(seed);
+    this(new RankedMembers(seed));
+  }
+
+  private SortedSetValue(RankedMembers members) {
+    this.members = members;
   }
 
   @Override
@@ -77,9 +79,8 @@ public final class SortedSetValue implements CollectionValue, Sampleable {
 
   @Override
   public SortedSetValue copy() {
-    SortedSetValue result = new SortedSetValue(seed);
+    SortedSetValue result = new SortedSetValue(members.copy());
     result.reportsListpack = reportsListpack;
-    members.forEach((member, score) -> result.members.put(member, Double.NaN, score));
     return result;
   }
 

@@ -34,7 +34,7 @@ final class StreamChunk {
   private static final int SHALLOW_BYTES = 112 + Bytes.ARRAY_HEADER + Footprint.TREE_NODE_BYTES;
 
   private final StreamId base;
-  private final ListpackWriter elements;
+  private ListpackWriter elements;
 
   /** The ID of the last entry, even if that entry is deleted. */
   private StreamId lastId;
@@ -44,6 +44,9 @@ final class StreamChunk {
 
   private int live;
   private int deleted;
+
+  /** Whether a {@link #copy} may use the same {@code elements}. */
+  private boolean isShared;
 
   private StreamChunk(StreamId base, ListpackWriter elements) {
     this.base = base;
@@ -167,6 +170,7 @@ final class StreamChunk {
   }
 
   void append(StreamId id, Arguments fields, int first) {
+    unshare();
     View view = new View();
     int count = (fields.count() - first) / 2;
     boolean sameNames = hasNames(fields, first);
@@ -209,6 +213,7 @@ final class StreamChunk {
 
   /** Marks the reader's current entry as deleted. The entry must be live. */
   void delete(ChunkReader entry) {
+    unshare();
     elements.array()[entry.position()] |= (byte) DELETED;
     live--;
     deleted++;
@@ -225,15 +230,25 @@ final class StreamChunk {
 
   /** Frees the spare capacity once no more entries will be appended. */
   void seal() {
+    unshare();
     elements.shrink();
   }
 
   StreamChunk copy() {
-    StreamChunk copy = new StreamChunk(base, elements.copy());
+    StreamChunk copy = new StreamChunk(base, elements);
+    copy.isShared = true;
+    isShared = true;
     copy.lastId = lastId;
     copy.headAt = headAt;
     copy.live = live;
     copy.deleted = deleted;
     return copy;
+  }
+
+  private void unshare() {
+    if (isShared) {
+      elements = elements.copy();
+      isShared = false;
+    }
   }
 }

@@ -48,6 +48,10 @@ public interface CollectionValue {
     return 0;
   }
 
-  /** Returns a deep copy, for {@code COPY}. */
+  /**
+   * Returns an independent copy, for {@code COPY} and snapshots. A large value shares its chunks of
+   * a few kilobytes with the copy, and each side copies a chunk before it first modifies the chunk.
+   * The cost therefore depends on the number of chunks, not of elements.
+   */
   CollectionValue copy();
 }

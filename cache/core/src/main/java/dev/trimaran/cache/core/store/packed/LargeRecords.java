@@ -20,6 +20,15 @@ final class LargeRecords {
   /** The lowest index that may be free. All lower indexes are in use. */
   private int firstFreeHint;
 
+  /** Returns a copy that refers to the same record arrays. */
+  LargeRecords copy() {
+    LargeRecords copy = new LargeRecords();
+    copy.records = records.clone();
+    copy.recordBytes = recordBytes;
+    copy.firstFreeHint = firstFreeHint;
+    return copy;
+  }
+
   byte[] get(int index) {
     return records[index];
   }

@@ -45,6 +45,9 @@ public final class PackedTable {
   private int size;
   private long segmentBytes;
 
+  /** Whether another table may refer to the arrays of large records, which are then immutable. */
+  private boolean sharesLargeRecords;
+
   /**
    * Creates an empty table.
    *
@@ -57,6 +60,24 @@ public final class PackedTable {
     segmentList = new Segment[] {first};
     segmentCount = 1;
     segmentBytes = first.bytes();
+  }
+
+  /** Returns a copy that shares the contents of each segment until either table modifies it. */
+  public PackedTable copy() {
+    PackedTable copy = new PackedTable(seed);
+    copy.segmentList = new Segment[segmentList.length];
+    for (int i = 0; i < segmentCount; i++) {
+      copy.segmentList[i] = segmentList[i].copy();
+    }
+    copy.directory = new Segment[directory.length];
+    Arrays.setAll(copy.directory, i -> copy.segmentList[directory[i].index]);
+    copy.depth = depth;
+    copy.segmentCount = segmentCount;
+    copy.size = size;
+    copy.segmentBytes = segmentBytes;
+    copy.sharesLargeRecords = true;
+    sharesLargeRecords = true;
+    return copy;
   }
 
   public int size() {
@@ -119,7 +140,9 @@ public final class PackedTable {
     int slot = segment.find(hash, key);
     if (slot >= 0) {
       long before = segment.bytes();
-      segment.replace(slot, hash, key, value);
+      if (sharesLargeRecords || !segment.overwriteLarge(slot, key, value)) {
+        segment.replace(slot, hash, key, value);
+      }
       segmentBytes += segment.bytes() - before;
       return false;
     }

@@ -57,7 +57,10 @@ final class Segment {
   private int live;
 
   /** Large records are stored in separate arrays, so that the other records are cheap to move. */
-  private final LargeRecords large = new LargeRecords();
+  private LargeRecords large = new LargeRecords();
+
+  /** Whether a {@link #copy} may use the same {@code slots}, {@code data} and {@code large}. */
+  private boolean isShared;
 
   Segment(long seed, int depth, int elements) {
     this.seed = seed;
@@ -67,6 +70,33 @@ final class Segment {
       size *= 2;
     }
     slots = new int[size];
+  }
+
+  private Segment(Segment other) {
+    seed = other.seed;
+    depth = other.depth;
+    index = other.index;
+    slots = other.slots;
+    count = other.count;
+    data = other.data;
+    end = other.end;
+    live = other.live;
+    large = other.large;
+    isShared = true;
+  }
+
+  Segment copy() {
+    isShared = true;
+    return new Segment(this);
+  }
+
+  private void unshare() {
+    if (isShared) {
+      slots = slots.clone();
+      data = data.clone();
+      large = large.copy();
+      isShared = false;
+    }
   }
 
   private static boolean isFull(int count, int slots) {
@@ -196,6 +226,7 @@ final class Segment {
   // Modification. Before adding a key, the caller must check isFull.
 
   void add(int hash, View key, View value) {
+    unshare();
     int at = append(key, value);
     insertSlot(hash, at);
     count++;
@@ -206,10 +237,8 @@ final class Segment {
    * larger.
    */
   void replace(int slot, int hash, View key, View value) {
+    unshare();
     int at = record(slot);
-    if (replaceLarge(at, key, value)) {
-      return;
-    }
     int old = size(at);
     dropLarge(at);
     int size = size(key, value);
@@ -225,6 +254,7 @@ final class Segment {
   }
 
   void remove(int slot) {
+    unshare();
     int at = record(slot);
     live -= size(at);
     dropLarge(at);
@@ -458,7 +488,8 @@ final class Segment {
    * Overwrites the value of a large record if the new value has the same length. Returns whether
    * the value was overwritten.
    */
-  private boolean replaceLarge(int at, View key, View value) {
+  boolean overwriteLarge(int slot, View key, View value) {
+    int at = record(slot);
     int head = Bytes.readLength(data, at);
     if ((head & 1) == 0) {
       return false;

@@ -4,6 +4,7 @@ import dev.trimaran.base.Checks;
 import dev.trimaran.cache.core.store.packed.Bytes;
 import dev.trimaran.cache.core.store.packed.View;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An inner node of the B+ tree of a sorted set. For each child, the node stores the number of
@@ -37,6 +38,17 @@ final class Inner extends Node {
     this(treeBytes);
     add(0, left);
     add(1, right);
+  }
+
+  @Override
+  Inner copy(TreeBytes bytes, @Nullable Leaf previous) {
+    Inner copy = new Inner(bytes);
+    copy.appendFrom(this, 0, count);
+    for (int i = 0; i < count; i++) {
+      copy.children[i] =
+          children[i].copy(bytes, i == 0 ? previous : copy.children[i - 1].lastLeaf());
+    }
+    return copy;
   }
 
   int children() {

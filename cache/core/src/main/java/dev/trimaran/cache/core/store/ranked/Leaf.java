@@ -23,9 +23,34 @@ final class Leaf extends Node {
   @Nullable Leaf previous;
   @Nullable Leaf next;
 
+  /** Whether a {@link #copy} may use the same {@code scores} and {@code members}. */
+  private boolean isShared;
+
   Leaf(TreeBytes treeBytes) {
     super(treeBytes);
     treeBytes.bytes += bytes();
+  }
+
+  @Override
+  Leaf copy(TreeBytes bytes, @Nullable Leaf before) {
+    Leaf copy = new Leaf(bytes);
+    copy.scores = scores;
+    copy.members = members;
+    copy.isShared = true;
+    isShared = true;
+    copy.previous = before;
+    if (before != null) {
+      before.next = copy;
+    }
+    return copy;
+  }
+
+  private void unshare() {
+    if (isShared) {
+      scores = scores.clone();
+      members = members.copy();
+      isShared = false;
+    }
   }
 
   @Override
@@ -49,6 +74,7 @@ final class Leaf extends Node {
   @Override
   boolean insert(double score, View member) {
     long before = bytes();
+    unshare();
     int count = size();
     int index = countBefore(new Bound().beforeElement(score, member));
     if (count == scores.length) {
@@ -75,6 +101,7 @@ final class Leaf extends Node {
       return false;
     }
     long before = bytes();
+    unshare();
     members.remove(at, 1);
     System.arraycopy(scores, index + 1, scores, index, count - index - 1);
     if (scores.length > 8 && count < scores.length / 4) {
@@ -203,6 +230,7 @@ final class Leaf extends Node {
   /** Appends a range of elements from another leaf. */
   private void appendFrom(Leaf from, int first, int end) {
     long before = bytes();
+    unshare();
     int count = size();
     scores = Arrays.copyOf(scores, count + end - first);
     System.arraycopy(from.scores, first, scores, count, end - first);

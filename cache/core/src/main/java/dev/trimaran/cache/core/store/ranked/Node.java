@@ -1,6 +1,7 @@
 package dev.trimaran.cache.core.store.ranked;
 
 import dev.trimaran.cache.core.store.packed.View;
+import org.jspecify.annotations.Nullable;
 
 /** A node of the B+ tree of a sorted set. Each element of the tree is a score and a member. */
 abstract sealed class Node permits Leaf, Inner {
@@ -13,6 +14,13 @@ abstract sealed class Node permits Leaf, Inner {
 
   /** Computes the memory used by this node and its children, in bytes. */
   abstract long bytes();
+
+  /**
+   * Copies this subtree. Each leaf shares its elements with its copy until either is modified.
+   *
+   * @param previous the last leaf that has been copied so far, to which the new leaves are linked
+   */
+  abstract Node copy(TreeBytes bytes, @Nullable Leaf previous);
 
   /** Returns the number of elements in this subtree. */
   abstract int size();

@@ -52,6 +52,16 @@ public final class RankedMembers {
     this.seed = seed;
   }
 
+  /** Returns a copy that shares its leaves and segments until either set modifies them. */
+  public RankedMembers copy() {
+    RankedMembers copy = new RankedMembers(seed);
+    copy.root = root.copy(copy.treeBytes, null);
+    copy.treeBytes.bytes = treeBytes.bytes;
+    copy.table = table == null ? null : table.copy();
+    copy.maxMemberBytes = maxMemberBytes;
+    return copy;
+  }
+
   public int size() {
     return root.size();
   }
@@ -101,7 +111,6 @@ public final class RankedMembers {
    * member does not exist. Returns whether the member is new.
    */
   public boolean put(View member, double oldScore, double score) {
-    View value = new View();
     Checks.that(!Double.isNaN(score), "a score must not be NaN");
     boolean isNew = Double.isNaN(oldScore);
     if (!isNew) {
@@ -110,11 +119,8 @@ public final class RankedMembers {
       shrink();
     }
     insert(member, score);
-    PackedTable large = table;
-    if (large != null && !isNew && large.find(member, value)) {
-      overwriteScore(value, score);
-    } else if (large != null) {
-      large.put(member, writeScore(score));
+    if (table != null) {
+      table.put(member, writeScore(score));
     }
     return isNew;
   }

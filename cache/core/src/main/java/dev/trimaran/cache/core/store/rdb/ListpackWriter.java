@@ -58,7 +58,9 @@ public final class ListpackWriter {
   }
 
   public ListpackWriter copy() {
-    return new ListpackWriter(Arrays.copyOf(array, length), elements);
+    ListpackWriter copy = new ListpackWriter(array.clone(), elements);
+    copy.length = length;
+    return copy;
   }
 
   /** Frees the spare capacity. */
