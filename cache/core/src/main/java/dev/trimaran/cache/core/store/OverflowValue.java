@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class OverflowValue {
 
   private static final long SHALLOW_BYTES = 56;
+  private static final byte[] NONE = new byte[0];
 
   /** The key, if it is longer than {@link Records#MAX_INLINE_KEY}. */
   byte @Nullable [] key;
@@ -20,7 +21,7 @@ final class OverflowValue {
   int keyLength;
 
   /** The string, in the first {@code length} bytes. Empty if the value is a collection. */
-  byte[] bytes = new byte[0];
+  byte[] bytes = NONE;
 
   int length;
 

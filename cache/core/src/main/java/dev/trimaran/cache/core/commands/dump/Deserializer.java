@@ -58,7 +58,7 @@ final class Deserializer {
       case RdbType.SET -> set(strings(in, in.length()));
       case RdbType.SET_INTEGERS -> set(pack(in, CompactEncodings::integers));
       case RdbType.SET_LISTPACK -> set(pack(in, CompactEncodings::listpack));
-      case RdbType.HASH -> hash(strings(in, 2 * in.length()));
+      case RdbType.HASH -> hash(in);
       case RdbType.HASH_WITH_TTLS -> hashWithTtls(in);
       case RdbType.HASH_LISTPACK_WITH_TTLS -> listpackWithTtls(in);
       case RdbType.VALKEY_HASH_WITH_TTLS -> valkeyHash(in);
@@ -170,6 +170,16 @@ final class Deserializer {
     View member = new View();
     members.forEach(each -> checkUnique(set.add(member.of(each), limits)));
     return set;
+  }
+
+  private HashValue hash(RdbInput in) {
+    HashValue hash = watch(new HashValue(seed));
+    View field = new View();
+    View value = new View();
+    for (int fields = in.length(); fields > 0; fields--) {
+      checkUnique(hash.put(in.string(field), in.string(value), limits));
+    }
+    return hash;
   }
 
   private HashValue hash(Elements pairs) {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import dev.trimaran.cache.core.model.ValueType;
 import dev.trimaran.cache.core.store.keyspace.DatabaseKey;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
+import dev.trimaran.cache.core.store.packed.View;
 
 /**
  * Converts a stored entry to the requests that recreate it. The requests overwrite any value that
@@ -35,6 +36,7 @@ public final class EntryRequests {
   private static final byte[] PXAT = "PXAT".getBytes(US_ASCII);
   private static final byte[] SOFTEXPIREAT = "SOFTEXPIREAT".getBytes(US_ASCII);
   private static final byte[] RESTORE = "RESTORE".getBytes(US_ASCII);
+  private static final byte[] NO_TTL = decimal(0);
   private static final byte[] REPLACE = "REPLACE".getBytes(US_ASCII);
   private static final byte[] ABSTTL = "ABSTTL".getBytes(US_ASCII);
 
@@ -45,8 +47,9 @@ public final class EntryRequests {
     boolean expires = expiryTime != Keyspace.NO_EXPIRY;
     if (keys.type(handle) != ValueType.STRING) {
       begin(RESTORE, 6, keys, handle, sink);
-      sink.argument(decimal(expires ? expiryTime : 0));
-      sink.argument(serializer.serialize(keys, handle));
+      sink.argument(expires ? decimal(expiryTime) : NO_TTL);
+      View payload = serializer.serializeInPlace(keys.collection(handle));
+      sink.argument(payload.array(), payload.offset(), payload.length());
       sink.argument(REPLACE);
       sink.argument(ABSTTL);
       return;

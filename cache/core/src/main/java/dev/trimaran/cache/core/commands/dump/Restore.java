@@ -65,9 +65,11 @@ final class Restore implements Handler {
     memory.resizeResult(0);
     memory.reserve(
         value instanceof byte[] string ? 2L * string.length : ((CollectionValue) value).bytes());
-    byte[] payload = journaledPayload(call, value);
-    memory.resizeResult(2L * payload.length);
-    memory.reserveJournal(payload.length);
+    byte[] payload = call.hasJournal() ? journaledPayload(call, value) : null;
+    if (payload != null) {
+      memory.resizeResult(2L * payload.length);
+      memory.reserveJournal(payload.length);
+    }
     long existing = call.find(1, Access.PEEK);
     if (existing != Keyspace.ABSENT) {
       call.keys().remove(existing);
@@ -85,7 +87,9 @@ final class Restore implements Handler {
         call.keys().restoreAccessStats(handle, options.idleSeconds, options.frequency);
       }
       call.changed(KeyEvent.GENERIC, "restore", 1);
-      journal(call, Math.max(0, expiryTime), payload);
+      if (payload != null) {
+        journal(call, Math.max(0, expiryTime), payload);
+      }
     }
     call.reply().ok();
   }

@@ -10,8 +10,10 @@ import dev.trimaran.cache.core.model.ValueType;
 import dev.trimaran.cache.core.store.keyspace.CollectionValue;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import dev.trimaran.cache.core.store.packed.CommandMemory;
+import dev.trimaran.cache.core.store.packed.View;
 import dev.trimaran.cache.core.store.rdb.RdbOutput;
 import dev.trimaran.cache.core.store.rdb.RdbType;
+import dev.trimaran.cache.core.store.rdb.RdbVersion;
 
 /**
  * Serializes values in RDB, the format that Redis uses for {@code DUMP}. Each value is written in
@@ -43,6 +45,17 @@ public final class Serializer {
   }
 
   byte[] serialize(CollectionValue value) {
+    write(value);
+    return out.finish();
+  }
+
+  /** Returns a payload that is valid until the next call. A snapshot thus creates no garbage. */
+  View serializeInPlace(CollectionValue value) {
+    write(value);
+    return out.finishInPlace(RdbVersion.REDIS_7_0);
+  }
+
+  private void write(CollectionValue value) {
     switch (value.type()) {
       case STRING -> throw new IllegalArgumentException("a string is not a collection");
       case HASH -> hash((HashValue) value);
@@ -51,7 +64,6 @@ public final class Serializer {
       case SORTED_SET -> sortedSet((SortedSetValue) value);
       case STREAM -> StreamPayload.write((StreamValue) value, out);
     }
-    return out.finish();
   }
 
   private void hash(HashValue hash) {

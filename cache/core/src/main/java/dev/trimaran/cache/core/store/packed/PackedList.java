@@ -152,8 +152,8 @@ public final class PackedList {
    */
   private int openGap(int at, int extraBytes, int length) {
     if (data.length - end < extraBytes) {
-      int wanted = end + extraBytes;
-      data = Arrays.copyOf(data, Math.addExact(wanted, end == 0 ? 0 : wanted / 4));
+      // The spare room follows the existing elements, because one long element is usually the last.
+      data = Arrays.copyOf(data, Math.addExact(end + extraBytes, end / 4));
     }
     System.arraycopy(data, at, data, at + extraBytes, end - at);
     end += extraBytes;

@@ -1,5 +1,6 @@
 package dev.trimaran.cache.core.store.rdb;
 
+import dev.trimaran.cache.core.store.packed.View;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.function.LongConsumer;
@@ -100,6 +101,16 @@ public final class RdbInput {
     return readFixed(8);
   }
 
+  /** Like {@link #string()}, but points the view into the payload if the string is not encoded. */
+  public View string(View into) {
+    check(at < end, "string");
+    if ((array[at] & 0xC0) == 0xC0) {
+      return into.of(string());
+    }
+    int size = length();
+    return into.of(array, skip(size), size);
+  }
+
   /** Reads a string in any of its encodings. */
   public byte[] string() {
     check(at < end, "string");
@@ -156,11 +167,16 @@ public final class RdbInput {
   }
 
   private byte[] take(int size) {
+    int start = skip(size);
+    return Arrays.copyOfRange(array, start, start + size);
+  }
+
+  /** Moves past the bytes of a string, and returns their offset. */
+  private int skip(int size) {
     check(size <= end - at, "string");
     beforeString.accept(size);
-    byte[] taken = Arrays.copyOfRange(array, at, at + size);
     at += size;
-    return taken;
+    return at - size;
   }
 
   private long readFixed(int bytes) {

@@ -1,6 +1,7 @@
 package dev.trimaran.cache.core.store.rdb;
 
 import dev.trimaran.cache.core.model.CommandException;
+import dev.trimaran.cache.core.store.packed.View;
 import java.util.Arrays;
 import java.util.function.LongConsumer;
 
@@ -114,11 +115,17 @@ public final class RdbOutput {
 
   /** Appends a footer with the given {@link RdbVersion} and returns the payload. */
   public byte[] finish(int version) {
+    View payload = finishInPlace(version);
+    beforeGrowth.accept((long) array.length + length);
+    return payload.copy();
+  }
+
+  /** Like {@link #finish(int)}, but the payload is valid only until the next value starts. */
+  public View finishInPlace(int version) {
     writeByte(version);
     writeByte(version >> 8);
     writeLittleEndian(Crc64.of(array, 0, length));
-    beforeGrowth.accept((long) array.length + length);
-    return Arrays.copyOf(array, length);
+    return new View().of(array, 0, length);
   }
 
   private void writeLittleEndian(long value) {
