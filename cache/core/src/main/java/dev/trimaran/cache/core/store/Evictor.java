@@ -27,6 +27,10 @@ final class Evictor {
   private static final int RECORD_COST_BYTES = 16;
 
   private static final int MAX_BYTES_PER_CALL = 64 << 10;
+
+  /** After the limit was lowered, a write waits for the eviction of at most this excess. */
+  private static final int MAX_FOREGROUND_EXCESS_BYTES = 2 << 20;
+
   private static final int RECLAIM_BYTES = 64 << 10;
 
   /**
@@ -53,6 +57,12 @@ final class Evictor {
 
   /** Memory that does not count toward the limit; see {@link VNodeStore#exempt}. */
   private long exemptBytes;
+
+  /**
+   * The usage when the limit was last set, lowered by each call to {@link #shrink}. Writes may keep
+   * the store at this size while the excess over a lowered limit is evicted in the background.
+   */
+  private long shrunkToBytes;
 
   Evictor(StoreState state, @Nullable Database[] databases, PromotionScan promotions) {
     this.promotions = promotions;
@@ -92,6 +102,7 @@ final class Evictor {
   /** Called after the memory limit or the policy has changed. */
   void reconfigured() {
     mayShrink = chargedBytes() > state.capacity();
+    shrunkToBytes = chargedBytes();
   }
 
   boolean needsShrinking() {
@@ -103,6 +114,7 @@ final class Evictor {
     for (int i = 0; i < steps && needsShrinking(); i++) {
       mayShrink = freeSome() && chargedBytes() > state.capacity();
     }
+    shrunkToBytes = Math.min(shrunkToBytes, chargedBytes());
   }
 
   private boolean freeSome() {
@@ -120,6 +132,10 @@ final class Evictor {
     if (chargedBytes() <= max - 3L * Slab.MAX_LENGTH) {
       state.written = 0;
       return true;
+    }
+    long interim = Math.min(shrunkToBytes, state.heapBudget - extraBytes);
+    if (Math.min(interim, chargedBytes()) - max > MAX_FOREGROUND_EXCESS_BYTES && evict()) {
+      return makeRoomWithin(interim);
     }
     return makeRoomWithin(max);
   }

@@ -46,6 +46,27 @@ final class MemoryLimitTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"allkeys-s3fifo", "allkeys-lru"})
+  void aWriteDoesNotWaitUntilAMuchLowerLimitIsReached(String policy) {
+    for (int i = KEYS; i < 10 * KEYS; i++) {
+      user.run("SET k" + i + " " + "x".repeat(1000));
+    }
+    long usedBytes = cache.engine.databases().usedBytes();
+    user.run("CONFIG SET maxmemory-policy noeviction maxmemory " + MIB);
+    assertThat(user.run("SET new value")).startsWith("-OOM ");
+
+    user.run("CONFIG SET maxmemory-policy " + policy);
+    assertThat(user.run("SET new value")).isEqualTo("+OK");
+    assertThat(keys()).isGreaterThan(9 * KEYS);
+    for (int i = 0; i < 20; i++) {
+      assertThat(user.run("SET large" + i + " " + "x".repeat(MIB / 4))).isEqualTo("+OK");
+    }
+    assertThat(cache.engine.databases().usedBytes()).isLessThan(usedBytes + MIB);
+    settle();
+    assertThat(cache.engine.databases().usedBytes()).isLessThanOrEqualTo(MIB);
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"noeviction", "volatile-lru"})
   void evictionBeginsWhenThePolicyAllowsIt(String policy) {
     user.run("CONFIG SET maxmemory-policy " + policy + " maxmemory " + MIB);
