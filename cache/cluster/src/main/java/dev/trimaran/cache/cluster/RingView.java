@@ -11,8 +11,8 @@ import dev.trimaran.cache.cluster.model.WireReader;
 import dev.trimaran.cache.cluster.replication.Primary;
 import dev.trimaran.cache.cluster.replication.ReplicationCounts;
 import dev.trimaran.cache.cluster.routing.TableEdits;
-import dev.trimaran.cache.cluster.table.Allocator;
 import dev.trimaran.cache.cluster.table.Member;
+import dev.trimaran.cache.cluster.table.NextPlan;
 import dev.trimaran.cache.cluster.table.NodeFacts;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
 import dev.trimaran.cache.cluster.table.RingNode;
@@ -49,10 +49,7 @@ public final class RingView {
   private final Store store;
   private final WaitReports waitReports;
 
-  /** The table version for which {@link #isPlanCurrent} was computed. */
-  private long plannedFor;
-
-  private boolean isPlanCurrent;
+  private final NextPlan nextPlan = new NextPlan();
   private Deviations deviations = new Deviations(-1, List.of(), List.of());
 
   RingView(ClusterNode node, Peers peers, Store store, WaitReports waitReports) {
@@ -258,7 +255,7 @@ public final class RingView {
     if (disk(self) != DiskState.WRITABLE) {
       return disk(self).describe("the cache");
     }
-    boolean isPlanned = !self.hasShare() || isPlanCurrent();
+    boolean isPlanned = !self.hasShare() || nextPlan.of(table()).equals(table().plan().value());
     int lacking =
         vnodes(vnode ->
                 !peers.isInSync(vnode)
@@ -266,16 +263,6 @@ public final class RingView {
                     && !node.primaries().redundancy().hasNoRoomFor(vnode))
             .size();
     return lacking > 0 || !isPlanned ? "this node is still receiving " + lacking + " shards" : "";
-  }
-
-  private boolean isPlanCurrent() {
-    if (plannedFor != table().version()) {
-      plannedFor = table().version();
-      isPlanCurrent =
-          Allocator.plan(table().plan().value(), sharing(), table().shape().copies())
-              .equals(table().plan().value());
-    }
-    return isPlanCurrent;
   }
 
   List<NodeFacts> sharing() {

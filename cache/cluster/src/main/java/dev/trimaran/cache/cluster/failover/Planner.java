@@ -1,7 +1,6 @@
 package dev.trimaran.cache.cluster.failover;
 
-import dev.trimaran.cache.cluster.table.Allocator;
-import dev.trimaran.cache.cluster.table.NodeFacts;
+import dev.trimaran.cache.cluster.table.NextPlan;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
 import dev.trimaran.cache.cluster.table.RingNode;
 import dev.trimaran.cache.cluster.table.TableCommand;
@@ -10,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Updates the placement plan when nodes join or leave, and removes nodes that have left. */
 final class Planner {
+
+  private final NextPlan nextPlan = new NextPlan();
 
   /** The version of the last table that needed no change. */
   private long settledVersion;
@@ -26,10 +27,9 @@ final class Planner {
     if (settledVersion == table.version() || (isForming && awaitsFounders)) {
       return null;
     }
-    List<NodeFacts> sharing =
-        table.nodes().values().stream().filter(RingNode::hasShare).map(RingNode::facts).toList();
-    List<List<String>> plan = Allocator.plan(table.plan().value(), sharing, table.shape().copies());
-    if (!sharing.isEmpty() && !plan.equals(table.plan().value())) {
+    List<List<String>> plan = nextPlan.of(table);
+    if (table.nodes().values().stream().anyMatch(RingNode::hasShare)
+        && !plan.equals(table.plan().value())) {
       return new TableCommand.SetPlan(table.plan().number(), plan);
     }
     for (RingNode node : table.nodes().values()) {

@@ -8,10 +8,18 @@ import java.util.LongSummaryStatistics;
  * Estimates how much memory each virtual node occupies on this node. The store does not count bytes
  * per virtual node, because that would slow down every write. This class multiplies the number of
  * keys by the average size of a sample, which is the whole virtual node if that is small.
+ *
+ * <p>Callers ask for all virtual nodes at once, and clients wait meanwhile. Only a few full samples
+ * are therefore taken in each interval. The other virtual nodes keep their previous sample, or get
+ * a small one.
  */
 final class ReplicaSizes {
 
   private static final int SAMPLE_KEYS = 2048;
+
+  private static final int SMALL_SAMPLE_KEYS = 32;
+  private static final int MAX_KEYS_PER_INTERVAL = 8 * SAMPLE_KEYS;
+  private static final long INTERVAL_MS = 100;
 
   /** A sample is reused for this long, unless the number of keys has doubled since. */
   private static final long MAX_SAMPLE_AGE_MS = 5000;
@@ -20,6 +28,8 @@ final class ReplicaSizes {
 
   private final VNodeStore store;
   private final Sample[] samples;
+  private long interval;
+  private long keysInInterval;
 
   ReplicaSizes(VNodeStore store) {
     this.store = store;
@@ -35,15 +45,25 @@ final class ReplicaSizes {
     if (samples.length == 1) {
       return store.usedBytes();
     }
-    if (keys > 2 * samples[vnode].keys() || nowMs - samples[vnode].takenMs() > MAX_SAMPLE_AGE_MS) {
-      samples[vnode] = new Sample(nowMs, keys, averageBytes(vnode));
+    if (interval != nowMs / INTERVAL_MS) {
+      interval = nowMs / INTERVAL_MS;
+      keysInInterval = 0;
+    }
+    boolean hasDoubled = keys > 2 * samples[vnode].keys();
+    boolean isOld = nowMs - samples[vnode].takenMs() > MAX_SAMPLE_AGE_MS;
+    if ((hasDoubled || isOld) && keysInInterval < MAX_KEYS_PER_INTERVAL) {
+      keysInInterval += Math.min(keys, SAMPLE_KEYS);
+      samples[vnode] = new Sample(nowMs, keys, averageBytes(vnode, SAMPLE_KEYS));
+    } else if (hasDoubled) {
+      long outdatedMs = nowMs - MAX_SAMPLE_AGE_MS;
+      samples[vnode] = new Sample(outdatedMs, keys, averageBytes(vnode, SMALL_SAMPLE_KEYS));
     }
     return (long) (keys * samples[vnode].averageBytes());
   }
 
-  private double averageBytes(int vnode) {
+  private double averageBytes(int vnode, int minKeys) {
     LongSummaryStatistics sizes = new LongSummaryStatistics();
-    for (int range = 0; range < store.ranges() && sizes.getCount() < SAMPLE_KEYS; range++) {
+    for (int range = 0; range < store.ranges() && sizes.getCount() < minKeys; range++) {
       store.walk(vnode, range, (keys, handle) -> sizes.accept(keys.bytes(handle)));
     }
     return sizes.getAverage();

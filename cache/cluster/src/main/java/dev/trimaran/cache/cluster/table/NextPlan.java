@@ -1,0 +1,28 @@
+package dev.trimaran.cache.cluster.table;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Caches the result of the {@link Allocator}. Clients wait while it runs, and most changes of the
+ * table, such as handovers, do not affect the plan.
+ */
+public final class NextPlan {
+
+  private record Inputs(List<List<String>> plan, List<NodeFacts> nodes, int copies) {}
+
+  private @Nullable Inputs inputs;
+  private List<List<String>> result = List.of();
+
+  /** Returns the plan that a table should have, which may equal its current plan. */
+  public List<List<String>> of(OwnershipTable table) {
+    List<NodeFacts> sharing =
+        table.nodes().values().stream().filter(RingNode::hasShare).map(RingNode::facts).toList();
+    Inputs current = new Inputs(table.plan().value(), sharing, table.shape().copies());
+    if (!current.equals(inputs)) {
+      inputs = current;
+      result = Allocator.plan(current.plan(), sharing, current.copies());
+    }
+    return result;
+  }
+}
