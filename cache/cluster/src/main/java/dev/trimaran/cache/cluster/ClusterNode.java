@@ -222,6 +222,7 @@ public final class ClusterNode {
       case Input.Tick ignored -> tick();
       case Input.Stopping ignored -> lifecycle.leave();
       case Input.Flush ignored -> flush();
+      case Input.BackgroundStep ignored -> backgroundStep();
     }
     return effects.drain();
   }
@@ -463,8 +464,22 @@ public final class ClusterNode {
       controller.flush();
       hasMore |= peers.flush();
     }
-    if (hasMore || receiver.isBusy()) {
+    if (hasMore) {
       effects.add(new Effect.FlushAgain());
+    }
+    scheduleBackgroundStep();
+  }
+
+  private void backgroundStep() {
+    if (!lifecycle.isOver()) {
+      receiver.backgroundStep();
+      scheduleBackgroundStep();
+    }
+  }
+
+  private void scheduleBackgroundStep() {
+    if (receiver.hasBackgroundWork()) {
+      effects.add(new Effect.ScheduleBackgroundStep());
     }
   }
 

@@ -29,4 +29,7 @@ public sealed interface Effect {
 
   /** Asks for another {@link Input.Flush} as soon as the shell has polled its sockets. */
   record FlushAgain() implements Effect {}
+
+  /** Asks for an {@link Input.BackgroundStep}. */
+  record ScheduleBackgroundStep() implements Effect {}
 }

@@ -38,4 +38,7 @@ public sealed interface Input {
 
   /** Ends a batch of inputs and client requests. The node sends what the batch has produced. */
   record Flush() implements Input {}
+
+  /** The clients have had their turn, so the node may do one short step of its long work. */
+  record BackgroundStep() implements Input {}
 }

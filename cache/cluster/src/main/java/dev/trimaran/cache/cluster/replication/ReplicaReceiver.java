@@ -42,8 +42,8 @@ import java.util.SequencedSet;
  */
 public final class ReplicaReceiver implements Link.Listener {
 
-  /** The number of entries whose checksums are computed in one turn of the event loop. */
-  private static final int MAX_CHECKSUM_ENTRIES = 50_000;
+  /** The number of entries whose checksums are computed in one background step. */
+  private static final int MAX_CHECKSUM_ENTRIES = 1000;
 
   private static final long WARNING_INTERVAL_MS = 10_000;
 
@@ -56,6 +56,13 @@ public final class ReplicaReceiver implements Link.Listener {
   private final ReplicaSaves saves;
   private final ResyncLog resyncLog;
   private final SequencedSet<Replica> comparing = new LinkedHashSet<>();
+
+  /**
+   * The replicas that a primary has asked this node to drop, one in each background step. Any later
+   * probe or fence cancels the drop, because the cluster may count on the replica again.
+   */
+  private final SequencedSet<Replica> dropping = new LinkedHashSet<>();
+
   private boolean loading = true;
 
   /** When the log was last not behind (rule 6). */
@@ -148,6 +155,7 @@ public final class ReplicaReceiver implements Link.Listener {
 
   private void probed(Peer from, long stamp, StreamMessage.Expectation expected) {
     Replica replica = replicas.of(expected.vnode());
+    dropping.remove(replica);
     int epoch = expected.epoch();
     if (epoch < replica.epoch() || !keepsPromise(replica, epoch)) {
       Acknowledgement rejection =
@@ -231,11 +239,7 @@ public final class ReplicaReceiver implements Link.Listener {
         }
         replica.interrupt();
       }
-      case StreamMessage.Drop ignored -> {
-        if (!replicas.storage.isTakingSnapshot()) {
-          replicas.drop(replica);
-        }
-      }
+      case StreamMessage.Drop ignored -> dropping.add(replica);
       case StreamMessage.Check check -> {
         if (!hasOtherRanges) {
           check(replica, check);
@@ -307,6 +311,7 @@ public final class ReplicaReceiver implements Link.Listener {
     List<Message.FencedReplica> states = new ArrayList<>();
     for (Message.NextEpoch next : fence.epochs()) {
       Replica replica = replicas.of(next.vnode());
+      dropping.remove(replica);
       replica.promise(next.epoch());
       primaries.fenced(replica.vnode());
       states.add(
@@ -316,9 +321,21 @@ public final class ReplicaReceiver implements Link.Listener {
     controller.send(new Message.Fenced(loading, states));
   }
 
-  /** Returns whether {@link #flush} has more work to do. */
-  public boolean isBusy() {
-    return !comparing.isEmpty();
+  public boolean hasBackgroundWork() {
+    return !comparing.isEmpty() || !dropping.isEmpty();
+  }
+
+  /** Drops one replica, or computes some checksums. */
+  public void backgroundStep() {
+    if (dropping.isEmpty()) {
+      computeChecksums();
+      return;
+    }
+    Replica replica = dropping.removeFirst();
+    boolean isPrimary = replica.primary() == null;
+    if (!replicas.storage.isTakingSnapshot() && !isPrimary) {
+      replicas.drop(replica);
+    }
   }
 
   /** Returns whether no replica is arriving, and the disk keeps up. */
@@ -328,8 +345,7 @@ public final class ReplicaReceiver implements Link.Listener {
         && !replicas.storage.isBehind();
   }
 
-  /** Sends checksums and acknowledgements. */
-  public void flush() {
+  private void computeChecksums() {
     long left = MAX_CHECKSUM_ENTRIES;
     while (left > 0 && !comparing.isEmpty()) {
       RangeChecksums checksums = comparing.getFirst().checksums();
@@ -343,6 +359,10 @@ public final class ReplicaReceiver implements Link.Listener {
       }
       comparing.removeFirst();
     }
+  }
+
+  /** Sends the acknowledgements. */
+  public void flush() {
     reports.sendAcknowledgements();
     throttlePrimaries();
   }

@@ -13,6 +13,9 @@ import java.util.concurrent.ThreadFactory;
  * over its list of ready sockets.
  */
 final class SocketLoop extends SingleThreadIoEventLoop implements ReentrantLoop {
+  /** Netty's default is a second, during which a stream of tasks keeps out sockets and timers. */
+  private static final long MAX_TASK_NANOS = 1_000_000;
+
   private boolean reading;
 
   private SocketLoop(IoHandlerFactory sockets, ThreadFactory threads) {
@@ -31,6 +34,11 @@ final class SocketLoop extends SingleThreadIoEventLoop implements ReentrantLoop 
     } finally {
       reading = false;
     }
+  }
+
+  @Override
+  protected boolean runAllTasks(long timeoutNanos) {
+    return super.runAllTasks(Math.min(timeoutNanos, MAX_TASK_NANOS));
   }
 
   @Override

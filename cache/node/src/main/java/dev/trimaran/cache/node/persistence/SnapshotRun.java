@@ -6,12 +6,10 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes a snapshot by scanning the keys in short time slices between client requests and writing
- * them to a file. All methods must be called on the cache's event loop.
+ * Takes a snapshot by scanning the keys in short steps between client requests and writing them to
+ * a file. All methods must be called on the cache's event loop.
  */
 final class SnapshotRun {
-
-  private static final long SLICE_NANOS = 500_000;
 
   private final Disk disk;
   private final SnapshotSource source;
@@ -19,7 +17,7 @@ final class SnapshotRun {
   private final Listener listener;
   private @Nullable SnapshotFile file;
   private @Nullable SnapshotWalk walk;
-  private boolean sliceDue;
+  private boolean isStepDue;
   private boolean invalidated;
   private boolean abandoning;
   private long bytes;
@@ -46,10 +44,10 @@ final class SnapshotRun {
 
   void begin(SnapshotFile.Generation generation) throws IOException {
     SnapshotFile newFile =
-        new SnapshotFile(disk, context, generation, this::scheduleSlice, this::ended);
+        new SnapshotFile(disk, context, generation, this::scheduleStep, this::ended);
     file = newFile;
-    walk = new SnapshotWalk(source, newFile);
-    scheduleSlice();
+    walk = new SnapshotWalk(source, newFile, context.buffers());
+    scheduleStep();
   }
 
   /** Returns whether a snapshot is being written. */
@@ -113,39 +111,40 @@ final class SnapshotRun {
     abandoning = false;
   }
 
-  private void scheduleSlice() {
-    if (!sliceDue && walk != null) {
-      sliceDue = true;
-      context.loop().execute(this::slice);
+  private void scheduleStep() {
+    if (!isStepDue && walk != null) {
+      isStepDue = true;
+      context.background().execute(this::step);
     }
   }
 
-  /** Scans for up to half a millisecond, so that clients notice no delay. */
-  private void slice() {
-    sliceDue = false;
+  private void step() {
+    isStepDue = false;
     settle();
     SnapshotWalk walking = walk;
     SnapshotFile writing = file;
-    if (walking == null || writing == null) {
-      return;
+    if (walking == null || writing == null || writing.isFull()) {
+      return; // A file that is full schedules the next step when it has room.
     }
-    long end = context.clock().nanoTime() + SLICE_NANOS;
-    boolean more = true;
-    while (more && !writing.isFull() && context.clock().nanoTime() < end) {
-      more = walking.step();
-    }
-    if (!more) {
-      walk = null;
+    if (walking.step()) {
+      scheduleStep();
+    } else {
+      endWalk();
       writing.finish();
       bytes = writing.bytes();
-    } else if (!writing.isFull()) {
-      scheduleSlice();
+    }
+  }
+
+  private void endWalk() {
+    if (walk != null) {
+      walk.close();
+      walk = null;
     }
   }
 
   private void ended(@Nullable IOException failure) {
     file = null;
-    walk = null;
+    endWalk();
     if (!abandoning) {
       listener.ended(failure);
     }

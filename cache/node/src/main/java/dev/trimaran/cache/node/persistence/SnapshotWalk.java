@@ -2,8 +2,11 @@ package dev.trimaran.cache.node.persistence;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.trimaran.base.memory.Reservation;
 import dev.trimaran.cache.core.commands.dump.EntryRequests;
 import dev.trimaran.cache.core.commands.dump.ValueSlices;
+import dev.trimaran.cache.core.model.ValueType;
+import dev.trimaran.cache.core.store.keyspace.CollectionValue;
 import dev.trimaran.cache.core.store.keyspace.DatabaseKey;
 import dev.trimaran.cache.core.store.keyspace.Databases;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
@@ -25,12 +28,13 @@ import java.util.Set;
  * is harmless because both copies are identical.
  *
  * <p>A large value is written one slice per step, so that it needs no buffer of its own size. If a
- * command is about to modify it, the remaining slices are written at once, at the speed of the
- * disk.
+ * command is about to modify a large collection, the snapshot continues with a {@linkplain
+ * CollectionValue#copy copy on write}. Only if there is no memory for that copy, or if the value is
+ * a string, are the remaining slices written at once, at the speed of the disk.
  */
 final class SnapshotWalk {
 
-  private static final int ENTRIES_PER_STEP = 64;
+  private static final int ENTRIES_PER_STEP = 16;
 
   /**
    * The size above which {@link #changing} remembers that it has written an entry, to avoid writing
@@ -41,7 +45,10 @@ final class SnapshotWalk {
   /** An entry must also be this many times larger than its key, which is copied. */
   private static final long MIN_KEY_RATIO = 32;
 
+  private record Copy(ValueSlices slices, long version, long expiryMs, Reservation memory) {}
+
   private final SnapshotSource source;
+  private final WriteBuffers buffers;
   private final SnapshotFile file;
   private final SnapshotSource.Moment moment;
   private final Set<DatabaseKey> writtenLargeKeys = new HashSet<>();
@@ -49,13 +56,17 @@ final class SnapshotWalk {
   /** The large entries that the scan has passed and that are not completely written yet. */
   private final SequencedMap<DatabaseKey, ValueSlices> unfinished = new LinkedHashMap<>();
 
+  /** The large collections that commands may have modified since. They are written first. */
+  private final SequencedMap<DatabaseKey, Copy> copies = new LinkedHashMap<>();
+
   private int database;
   private long cursor;
   private long entries;
   private final long total;
 
   /** Starts a scan that captures the current state. */
-  SnapshotWalk(SnapshotSource source, SnapshotFile file) {
+  SnapshotWalk(SnapshotSource source, SnapshotFile file, WriteBuffers buffers) {
+    this.buffers = buffers;
     this.source = source;
     this.file = file;
     total = source.entryCount();
@@ -73,7 +84,9 @@ final class SnapshotWalk {
    */
   boolean step() {
     Databases databases = source.databases();
-    if (!unfinished.isEmpty()) {
+    if (!copies.isEmpty()) {
+      writeSliceOfCopy();
+    } else if (!unfinished.isEmpty()) {
       writeSlice(unfinished.firstEntry().getKey());
     } else if (database < databases.count()) {
       Keyspace keys = databases.database(database);
@@ -82,7 +95,12 @@ final class SnapshotWalk {
         database++;
       }
     }
-    return database < databases.count() || !unfinished.isEmpty();
+    return database < databases.count() || !unfinished.isEmpty() || !copies.isEmpty();
+  }
+
+  /** Releases the memory of a walk that has ended. */
+  void close() {
+    copies.values().forEach(copy -> copy.memory().close());
   }
 
   /**
@@ -104,8 +122,35 @@ final class SnapshotWalk {
       write(keys, place);
       writtenLargeKeys.add(name);
     }
+    if (unfinished.containsKey(name) && keys.type(place) != ValueType.STRING) {
+      tryCopy(name, keys, place);
+    }
     while (unfinished.containsKey(name) && file.awaitRoom()) {
       writeSlice(name);
+    }
+  }
+
+  /** The copy is written from its start, because its first slice discards the earlier slices. */
+  private void tryCopy(DatabaseKey name, Keyspace keys, long place) {
+    Reservation memory = buffers.tryReserveCopy(keys.bytes(place));
+    if (memory != null) {
+      ValueSlices slices = new ValueSlices(keys.collection(place).copy());
+      copies.put(name, new Copy(slices, keys.version(place), keys.expiryTime(place), memory));
+      unfinished.remove(name);
+    }
+  }
+
+  private void writeSliceOfCopy() {
+    DatabaseKey key = copies.firstEntry().getKey();
+    Copy copy = copies.firstEntry().getValue();
+    ValueSlices slices = copy.slices();
+    long version = slices.isAtLastSlice() ? copy.version() : 0;
+    source.describePart(
+        key, version, sink -> slices.write(key, copy.expiryMs(), sink), file.batch());
+    file.writeFrameIfFull();
+    if (slices.isDone()) {
+      copies.remove(key);
+      copy.memory().close();
     }
   }
 

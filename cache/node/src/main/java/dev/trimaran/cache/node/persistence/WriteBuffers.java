@@ -6,6 +6,7 @@ import dev.trimaran.base.memory.Policy.Part;
 import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.base.memory.Reservation;
 import dev.trimaran.cache.core.model.CommandException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts and limits the bytes that wait for the disk. The limits are fractions of {@link
@@ -67,6 +68,19 @@ public final class WriteBuffers {
 
   private boolean exceedsLogLimit(long bytes) {
     return bytes > STEP_BYTES && bytes > Math.min(4 * MAX_BEHIND_BYTES, budgetBytes(account) / 2);
+  }
+
+  /**
+   * Reserves the memory for a snapshot's copy of a value. Returns null if the copy would take more
+   * than half of the free memory, which clients need too.
+   */
+  @Nullable Reservation tryReserveCopy(long bytes) {
+    Reservation copy = pool.newReservation();
+    if (!copy.tryReserve(2 * bytes)) {
+      return null;
+    }
+    copy.release(bytes);
+    return copy;
   }
 
   boolean isSnapshotBehind() {

@@ -2,6 +2,7 @@ package dev.trimaran.cache.node.shell;
 
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -14,12 +15,21 @@ final class Alarm {
   static final long NEVER = Long.MAX_VALUE;
 
   private final EventLoop loop;
+  private final Executor background;
   private final Runnable action;
+  private final Runnable fire = this::fire;
   private @Nullable ScheduledFuture<?> pending;
   private volatile long pendingMs = NEVER;
 
-  Alarm(EventLoop loop, Runnable action) {
+  /**
+   * Creates an alarm that is not set.
+   *
+   * @param background runs a wakeup that is already due. An action that does long work in steps
+   *     requests such a wakeup after each step.
+   */
+  Alarm(EventLoop loop, Executor background, Runnable action) {
     this.loop = loop;
+    this.background = background;
     this.action = action;
   }
 
@@ -32,12 +42,13 @@ final class Alarm {
     if (atMs >= pendingMs) {
       return;
     }
-    ScheduledFuture<?> previous = pending;
-    if (previous != null) {
-      previous.cancel(false);
-    }
+    cancel();
     pendingMs = atMs;
-    pending = loop.schedule(this::fire, Math.max(0, atMs - nowMs), TimeUnit.MILLISECONDS);
+    if (atMs <= nowMs) {
+      background.execute(fire);
+    } else {
+      pending = loop.schedule(fire, atMs - nowMs, TimeUnit.MILLISECONDS);
+    }
   }
 
   /** Returns whether {@link #wakeAt} would reschedule the timer. Thread-safe. */
@@ -45,8 +56,15 @@ final class Alarm {
     return atMs < pendingMs;
   }
 
+  private void cancel() {
+    if (pending != null) {
+      pending.cancel(false);
+      pending = null;
+    }
+  }
+
   private void fire() {
-    pending = null;
+    cancel();
     pendingMs = NEVER;
     action.run();
   }

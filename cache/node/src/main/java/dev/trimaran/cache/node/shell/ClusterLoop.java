@@ -75,6 +75,7 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
       BusPort.Factory bus,
       EngineLoop.ProcessContext process,
       BusyScript script,
+      BackgroundWork background,
       Executor whenDurable,
       Runnable flushed) {}
 
@@ -90,6 +91,7 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
   private final ArrayDeque<Input.Received> inbox = new ArrayDeque<>();
   private final Runnable flush = this::flush;
   private final Runnable tick = this::tick;
+  private final Runnable backgroundStep = () -> runOnNode(() -> step(new Input.BackgroundStep()));
   private final CompletableFuture<Void> leftCluster = new CompletableFuture<>();
 
   private List<Effect.Send> awaitingDurability = new ArrayList<>();
@@ -171,7 +173,8 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
     if (group != null) {
       group.listen(new TableListener());
     }
-    ticks = new Alarm(context.loop(), () -> context.script().runOrDefer(tick));
+    ticks =
+        new Alarm(context.loop(), context.background(), () -> context.script().runOrDefer(tick));
     ticks.wakeAt(monotonicMs(), monotonicMs());
   }
 
@@ -449,6 +452,7 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
         case Effect.Refused(String reason) ->
             context.process().onFailure().accept(new RefusedByClusterException(reason));
         case Effect.Removed ignored -> removed();
+        case Effect.ScheduleBackgroundStep ignored -> context.background().execute(backgroundStep);
         case Effect.FlushAgain ignored ->
             context.loop().schedule(this::flushSoon, 0, TimeUnit.MILLISECONDS);
       }

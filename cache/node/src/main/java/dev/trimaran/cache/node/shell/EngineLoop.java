@@ -78,6 +78,7 @@ public final class EngineLoop implements RequestHandler {
   private final CacheEngine engine;
   private final LuaInterpreter interpreter;
   private final BusyScript script;
+  private final BackgroundWork background;
   private final Alarm alarm;
   private final InProcessClients inProcess;
   private final DurabilityQueue durabilityQueue = new DurabilityQueue();
@@ -141,7 +142,13 @@ public final class EngineLoop implements RequestHandler {
             new ClusterLoop(
                 setup,
                 new ClusterLoop.Context(
-                    loop, bus, context, shell.script, shell::whenDurable, shell::flushed),
+                    loop,
+                    bus,
+                    context,
+                    shell.script,
+                    shell.background,
+                    shell::whenDurable,
+                    shell::flushed),
                 store,
                 shell::createEngine));
   }
@@ -161,6 +168,7 @@ public final class EngineLoop implements RequestHandler {
     heap = context.heap();
     interpreter = new LuaInterpreter(randomness, limits::mayAllocate);
     script = new BusyScript(new LoopTasks(loop), storeLock, this::mustFreeze, onFailure);
+    background = new BackgroundWork(loop, clock, script::runOrDefer, this::allCommands);
     logWaits = new LogWaits(loop, script, this::requester, () -> persistence);
     process =
         new CacheProcess(
@@ -174,7 +182,7 @@ public final class EngineLoop implements RequestHandler {
     inProcess = new InProcessClients(this, loop, script, engine, storeLock);
     parameters = new NodeParameters(engine.settings());
     memory = new EntryMemory(engine.databases(), heap);
-    alarm = new Alarm(loop, this::tick);
+    alarm = new Alarm(loop, background, this::tick);
   }
 
   private ClusterNode.EngineParts createEngine(
@@ -216,7 +224,8 @@ public final class EngineLoop implements RequestHandler {
     CacheListener serving = requireNonNull(listener, "start must be called before load");
     if (disk != null) {
       var buffers = new WriteBuffers(heap.account());
-      var context = new PersistenceContext(script, clock, buffers, onFailure, this::onDurable);
+      var context =
+          new PersistenceContext(script, background, clock, buffers, onFailure, this::onDurable);
       Persistence active =
           new Persistence(disk, config.durability(), role.snapshotSource(), context);
       active.skipUnsupportedImports(config.skipsUnsupportedImports());
@@ -498,7 +507,7 @@ public final class EngineLoop implements RequestHandler {
     diskState = DiskStates.of(persistence, engine);
     saves.settle();
     logWaits.settle();
-    long total = commands + inProcess.commands();
+    long total = allCommands();
     process.updateRates(total);
     memory.warnIfNearlyFull();
     settle();
@@ -506,6 +515,10 @@ public final class EngineLoop implements RequestHandler {
       stats = Stats.of(store, listener, persistence, total);
       metrics = engine.metrics();
     }
+  }
+
+  private long allCommands() {
+    return commands + inProcess.commands();
   }
 
   private void onDurable() {

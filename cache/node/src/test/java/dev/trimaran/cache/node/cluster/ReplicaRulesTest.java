@@ -63,6 +63,23 @@ final class ReplicaRulesTest {
   }
 
   @Test
+  void aDropRunsInTheBackgroundUnlessAProbeFollowsIt() {
+    for (boolean probes : new boolean[] {false, true}) {
+      Scenario story = new Scenario(1);
+      story.ask(story.at(story.primary("k")), "SET k v");
+      Replica replica = sendToReplica(story, new StreamMessage.Drop(0));
+      if (probes) {
+        var expected =
+            new StreamMessage.Expectation(0, Version.epoch(replica.last()), replica.last());
+        sendToReplica(story, new StreamMessage.Probe(0, List.of(expected)));
+      }
+      boolean isDropped =
+          story.simulation.runUntil(() -> replica.last() == 0, Duration.ofSeconds(1));
+      assertThat(isDropped).isEqualTo(!probes);
+    }
+  }
+
+  @Test
   void readsTheRecordsOfRelease020() throws IOException {
     Scenario story = new Scenario(1);
     SimulatedCache node = story.cluster.cache(story.other("k"));

@@ -53,6 +53,7 @@ final class AppendLogSimulationTest {
               policy,
               new PersistenceContext(
                   Runnable::run,
+                  Runnable::run,
                   simulation.world(NODE).clock(),
                   new WriteBuffers(MemoryAccount.forRoles()),
                   failures::add,

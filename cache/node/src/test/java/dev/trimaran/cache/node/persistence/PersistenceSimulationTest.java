@@ -55,6 +55,7 @@ final class PersistenceSimulationTest {
               machine,
               new PersistenceContext(
                   tasks::add,
+                  tasks::add,
                   world.clock(),
                   new WriteBuffers(MemoryAccount.forRoles()),
                   failures::add,

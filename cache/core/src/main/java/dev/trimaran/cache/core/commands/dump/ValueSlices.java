@@ -10,6 +10,8 @@ import dev.trimaran.cache.core.commands.stream.StreamSlices;
 import dev.trimaran.cache.core.commands.stream.StreamValue;
 import dev.trimaran.cache.core.model.ValueType;
 import dev.trimaran.cache.core.protocol.text.Numbers;
+import dev.trimaran.cache.core.store.keyspace.CollectionValue;
+import dev.trimaran.cache.core.store.keyspace.DatabaseKey;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import dev.trimaran.cache.core.store.packed.View;
 import dev.trimaran.cache.core.store.ranked.RankedMembers;
@@ -46,7 +48,7 @@ public final class ValueSlices {
   private interface Elements {
 
     /** Writes the next slice. Returns whether more elements follow. */
-    boolean write(Keyspace keys, long handle, RequestBuilder out);
+    boolean write(RequestBuilder out);
   }
 
   private final Elements elements;
@@ -55,14 +57,25 @@ public final class ValueSlices {
   /** Starts the conversion of an entry for which {@link #isLarge} is true. */
   public ValueSlices(Keyspace keys, long handle) {
     elements =
-        switch (keys.type(handle)) {
-          case STRING -> new StringElements();
-          case LIST -> list((ListValue) keys.collection(handle));
-          case SET -> set((SetValue) keys.collection(handle));
-          case SORTED_SET -> sortedSet((SortedSetValue) keys.collection(handle));
-          case HASH -> new HashElements();
-          case STREAM -> stream((StreamValue) keys.collection(handle));
-        };
+        keys.type(handle) == ValueType.STRING
+            ? new StringElements()
+            : elementsOf(keys.collection(handle));
+  }
+
+  /** Starts the conversion of a large collection that is not in the store. */
+  public ValueSlices(CollectionValue value) {
+    elements = elementsOf(value);
+  }
+
+  private static Elements elementsOf(CollectionValue value) {
+    return switch (value.type()) {
+      case STRING -> throw new IllegalArgumentException("a string is not a collection");
+      case LIST -> list((ListValue) value);
+      case SET -> set((SetValue) value);
+      case SORTED_SET -> sortedSet((SortedSetValue) value);
+      case HASH -> new HashElements((HashValue) value);
+      case STREAM -> new StreamSlices((StreamValue) value)::write;
+    };
   }
 
   /** Returns whether an entry is written in slices rather than by {@link EntryRequests}. */
@@ -86,43 +99,55 @@ public final class ValueSlices {
 
   /** Writes the next slice. */
   public void write(Keyspace keys, long handle, EntryRequests.Sink sink) {
+    long softMs = Keyspace.NO_EXPIRY;
+    if (elements instanceof StringElements string) {
+      string.value.of(keys.array(handle), keys.offset(handle), keys.length(handle));
+      softMs = keys.softTtls().get(handle);
+    }
+    write(DatabaseKey.of(keys, handle), keys.expiryTime(handle), softMs, sink);
+  }
+
+  /** Writes the next slice of a collection that is not in the store. */
+  public void write(DatabaseKey key, long expiryMs, EntryRequests.Sink sink) {
+    write(key, expiryMs, Keyspace.NO_EXPIRY, sink);
+  }
+
+  private void write(DatabaseKey key, long expiryMs, long softMs, EntryRequests.Sink sink) {
     Checks.that(!isDone(), "no slice follows the last slice");
-    View key = new View().of(keys.keyArray(handle), keys.keyOffset(handle), keys.keyLength(handle));
     RequestBuilder out =
         new RequestBuilder(
-            key,
+            new View().of(key.bytes()),
             request -> {
-              sink.begin(keys.number(), request.size());
+              sink.begin(key.database(), request.size());
               request.forEach(each -> sink.argument(each.array(), each.offset(), each.length()));
             });
     if (state == State.LAST) {
-      writeTtls(keys, handle, out);
+      writeTtls(expiryMs, softMs, out);
       state = State.DONE;
       return;
     }
     if (state == State.FIRST) {
       out.begin("DEL").end();
     }
-    state = elements.write(keys, handle, out) ? State.ELEMENTS : State.LAST;
+    state = elements.write(out) ? State.ELEMENTS : State.LAST;
   }
 
-  private static void writeTtls(Keyspace keys, long handle, RequestBuilder out) {
-    if (keys.expiryTime(handle) == Keyspace.NO_EXPIRY) {
+  private static void writeTtls(long expiryMs, long softMs, RequestBuilder out) {
+    if (expiryMs == Keyspace.NO_EXPIRY) {
       out.begin("PEXPIREAT").number(DISTANT_FUTURE_MS).end();
       out.begin("PERSIST").end();
     } else {
-      out.begin("PEXPIREAT").number(keys.expiryTime(handle)).end();
+      out.begin("PEXPIREAT").number(expiryMs).end();
     }
-    if (keys.type(handle) == ValueType.STRING
-        && keys.softTtls().get(handle) != Keyspace.NO_EXPIRY) {
-      out.begin("SOFTEXPIREAT").number(keys.softTtls().get(handle)).end();
+    if (softMs != Keyspace.NO_EXPIRY) {
+      out.begin("SOFTEXPIREAT").number(softMs).end();
     }
   }
 
   private static Elements list(ListValue list) {
     ListValue.Cursor cursor = list.cursor(0, true);
     View element = new View();
-    return (keys, handle, out) -> {
+    return out -> {
       out.begin("RPUSH");
       do {
         out.add(cursor.view(element));
@@ -137,7 +162,7 @@ public final class ValueSlices {
     SetValue.Cursor cursor = set.cursor();
     View member = new View();
     cursor.next(member);
-    return (keys, handle, out) -> {
+    return out -> {
       out.begin("SADD");
       boolean hasMore;
       do {
@@ -153,7 +178,7 @@ public final class ValueSlices {
     RankedMembers.Cursor cursor = set.members().ascending(0);
     View member = new View();
     cursor.next(member);
-    return (keys, handle, out) -> {
+    return out -> {
       out.begin("ZADD");
       boolean hasMore;
       do {
@@ -171,21 +196,19 @@ public final class ValueSlices {
     };
   }
 
-  private static Elements stream(StreamValue stream) {
-    StreamSlices slices = new StreamSlices(stream);
-    return (keys, handle, out) -> slices.write(out);
-  }
-
   /** Writes the end of the string first, so that the receiver allocates the string only once. */
   private static final class StringElements implements Elements {
+    /** Set before each slice, because the store may move the string. */
+    private final View value = new View();
+
     private int remaining = -1;
 
     @Override
-    public boolean write(Keyspace keys, long handle, RequestBuilder out) {
-      int end = remaining < 0 ? keys.length(handle) : remaining;
+    public boolean write(RequestBuilder out) {
+      int end = remaining < 0 ? value.length() : remaining;
       remaining = Math.max(0, end - RequestBuilder.SLICE_BYTES);
       out.begin("SETRANGE").number(remaining);
-      out.add(new View().of(keys.array(handle), keys.offset(handle) + remaining, end - remaining));
+      out.add(new View().of(value.array(), value.offset() + remaining, end - remaining));
       out.end();
       return remaining > 0;
     }
@@ -193,18 +216,22 @@ public final class ValueSlices {
 
   /** Uses the cursor of {@code HSCAN}, which stays valid when fields expire between two slices. */
   private static final class HashElements implements Elements {
+    private final HashValue hash;
     private final ArrayDeque<byte[]> fields = new ArrayDeque<>();
     private final View field = new View();
     private final View value = new View();
     private long cursor;
     private boolean scanned;
 
+    HashElements(HashValue hash) {
+      this.hash = hash;
+    }
+
     @Override
-    public boolean write(Keyspace keys, long handle, RequestBuilder out) {
-      HashValue hash = (HashValue) keys.collection(handle);
+    public boolean write(RequestBuilder out) {
       ArrayDeque<byte[]> expiring = new ArrayDeque<>();
       boolean isEmpty = true;
-      while ((isEmpty || out.hasRoom()) && hasMore(hash)) {
+      while ((isEmpty || out.hasRoom()) && hasMore()) {
         byte[] name = fields.remove();
         if (hash.find(field.of(name), value)) {
           (isEmpty ? out.begin("HSET") : out).add(name).add(value);
@@ -221,10 +248,10 @@ public final class ValueSlices {
         out.begin("HPEXPIREAT").number(hash.expiryTime(field.of(name)));
         out.word("FIELDS").number(1).add(name).end();
       }
-      return hasMore(hash);
+      return hasMore();
     }
 
-    private boolean hasMore(HashValue hash) {
+    private boolean hasMore() {
       while (fields.isEmpty() && !scanned) {
         long perSlice = (long) RequestBuilder.SLICE_BYTES * hash.size() / hash.bytes();
         int count = Math.clamp(perSlice, 1, MAX_FIELDS_PER_SCAN);
