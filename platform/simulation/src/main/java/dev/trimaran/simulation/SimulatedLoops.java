@@ -14,6 +14,7 @@ final class SimulatedLoops implements Loops {
   private static final long MIN_POLL_INTERVAL_NANOS = 1_000;
 
   private static final long MAX_WAKE_NANOS = 20_000;
+  private static final long MAX_READ_NANOS = 500_000;
 
   private final Incarnation incarnation;
   private final SimulationContext context;
@@ -29,6 +30,17 @@ final class SimulatedLoops implements Loops {
     SimulatedLoop loop = new SimulatedLoop(name, poller, onFailure);
     loop.wake();
     return loop;
+  }
+
+  @Override
+  public void offload(Runnable read) {
+    incarnation.schedule(
+        context.draw(MIN_POLL_INTERVAL_NANOS, MAX_READ_NANOS),
+        token -> {
+          read.run();
+          return true;
+        },
+        0);
   }
 
   private final class SimulatedLoop implements Loop, ScheduledEvent {

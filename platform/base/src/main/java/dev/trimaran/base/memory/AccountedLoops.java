@@ -31,4 +31,9 @@ public record AccountedLoops(Loops loops, MemoryAccount account) implements Loop
   public Loop start(String name, Poller poller, FailureHandler onFailure) {
     return loops.start(name, poller, onFailure);
   }
+
+  @Override
+  public void offload(Runnable read) {
+    loops.offload(read);
+  }
 }

@@ -30,6 +30,15 @@ public interface Loops {
    */
   Loop start(String name, Poller poller, FailureHandler onFailure);
 
+  /**
+   * Runs a task that reads from disk, so that the caller does not have to wait for it. Several
+   * tasks run concurrently, in any order. They share a bounded number of threads, so a task must
+   * not wait for another task. The default implementation runs the task on the calling thread.
+   */
+  default void offload(Runnable read) {
+    read.run();
+  }
+
   /** Receives the exception that stopped a loop. */
   @FunctionalInterface
   interface FailureHandler {

@@ -5,6 +5,7 @@ import dev.trimaran.base.file.Platform;
 import dev.trimaran.base.port.Completion;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.DiskFile;
+import dev.trimaran.io.loop.ReadPool;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -168,7 +169,7 @@ public final class FileDisk implements Disk, Closeable {
 
   private <T> T lookUp(FileNames.Lookup<T> lookup) throws IOException {
     try {
-      return names.lookUp(lookup);
+      return ReadPool.call(() -> names.lookUp(lookup));
     } catch (IOException e) {
       throw AccessErrors.explain(e, root);
     }

@@ -4,6 +4,7 @@ import dev.trimaran.base.Checks;
 import dev.trimaran.base.port.Completion;
 import dev.trimaran.base.port.DiskFile;
 import dev.trimaran.base.port.DiskFullException;
+import dev.trimaran.io.loop.ReadPool;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -69,6 +70,10 @@ final class OpenFile implements DiskFile {
 
   @Override
   public int read(long position, ByteBuffer into) throws IOException {
+    return ReadPool.call(() -> readFully(position, into));
+  }
+
+  private int readFully(long position, ByteBuffer into) throws IOException {
     FileChannel channel = reader();
     int total = 0;
     while (into.hasRemaining()) {

@@ -26,4 +26,9 @@ public final class ThreadLoops implements Loops {
     loop.start();
     return loop;
   }
+
+  @Override
+  public void offload(Runnable read) {
+    ReadPool.execute(read);
+  }
 }
