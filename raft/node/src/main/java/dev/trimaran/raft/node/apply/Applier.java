@@ -70,6 +70,7 @@ public final class Applier implements Poller {
   }
 
   private static final long SMALL_SNAPSHOT_BYTES = 16L << 20;
+  private static final int MAX_JOINED_ENTRIES = 256;
 
   /** A batch of this many entries takes no further ones, so that its first replies are not late. */
   private static final int MAX_MERGED_ENTRIES = 256;
@@ -343,11 +344,23 @@ public final class Applier implements Poller {
 
   private void applyPostponed() {
     if (!postponed.isEmpty()) {
-      List<Entry> rest = applyPrepared(postponed.remove());
+      List<Entry> rest = applyPrepared(takePostponed());
       if (!rest.isEmpty()) {
         postponed.addFirst(rest);
       }
     }
+  }
+
+  /** Joins short lists, so that a machine can read the state for many entries concurrently. */
+  private List<Entry> takePostponed() {
+    List<Entry> entries = postponed.remove();
+    if (entries.size() < MAX_JOINED_ENTRIES && !postponed.isEmpty()) {
+      entries = new ArrayList<>(entries);
+      while (entries.size() < MAX_JOINED_ENTRIES && !postponed.isEmpty()) {
+        entries.addAll(postponed.remove());
+      }
+    }
+    return entries;
   }
 
   /**
