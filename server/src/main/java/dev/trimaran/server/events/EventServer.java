@@ -28,8 +28,10 @@ import dev.trimaran.events.node.vault.MasterKeys;
 import dev.trimaran.events.node.vault.SubjectsService;
 import dev.trimaran.events.node.vault.Vault;
 import dev.trimaran.events.node.write.IdempotentWriter;
+import dev.trimaran.events.node.write.MetadataOnlyWriter;
 import dev.trimaran.events.node.write.Truncation;
 import dev.trimaran.events.node.write.UndeletingWriter;
+import dev.trimaran.events.node.write.WriteQueue;
 import dev.trimaran.raft.node.Membership;
 import dev.trimaran.raft.node.model.MemberList;
 import dev.trimaran.server.config.HostPort;
@@ -113,6 +115,7 @@ public final class EventServer implements AutoCloseable {
   private final KurrentMetrics kurrent;
   private final Ports ports;
   private final EventWriter writer;
+  private final WriteQueue writes;
   private final CallMemory calls;
   private final ServerConfig.Events config;
 
@@ -158,11 +161,13 @@ public final class EventServer implements AutoCloseable {
             node.tables(),
             id -> host.members().list().member(id));
     ClientLoops loops = ClientLoops.start();
+    this.writer = writer(host);
+    this.writes = new WriteQueue(node.reader(), host.world().loops()::offload);
     EventServices services =
         new EventServices(
             events(),
             links(),
-            writer(host),
+            queued(new MetadataOnlyWriter(writer, events())),
             new RaftBarrier(node.raft()),
             members,
             host.world().clock(),
@@ -174,7 +179,6 @@ public final class EventServer implements AutoCloseable {
     this.groups = PersistentGroups.start(ports(host));
     this.reports = new ProjectionReports(host.world().clock());
     this.kurrent = new KurrentMetrics(node, groups, reports, config.member().dataDir());
-    this.writer = services.writer();
     Access access = access(host);
     try {
       this.ports =
@@ -317,6 +321,14 @@ public final class EventServer implements AutoCloseable {
         new UndeletingWriter(idempotent, node.reader(), truncation), vault, node.reader());
   }
 
+  /**
+   * With a key store, every call has its own thread, on which it may wait. A shared queue would
+   * make it wait for the keys of all other calls.
+   */
+  private EventWriter queued(EventWriter blocking) {
+    return vault == null ? writes.before(blocking) : blocking;
+  }
+
   private GroupContext ports(RaftHost host) {
     return new GroupContext(
         events(),
@@ -335,7 +347,7 @@ public final class EventServer implements AutoCloseable {
     return new EventLogContext(
         events(),
         queries(),
-        services.writer(),
+        queued(writer),
         new Truncation(node.reader(), services.randomness()),
         services.barrier(),
         services.clock(),
@@ -386,7 +398,7 @@ public final class EventServer implements AutoCloseable {
     routes.put(EndpointsRoute.PATH, endpoints);
     routes.put("/info", query -> completed(pages.info()));
     routes.put("/stats", query -> completed(pages.stats()));
-    routes.put("/metrics", query -> completed(exposition.scrape()));
+    routes.put("/metrics", Exposition.route(exposition::scrape));
     return new HttpRoutes(routes, guard(access));
   }
 

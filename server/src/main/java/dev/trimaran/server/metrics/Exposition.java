@@ -1,6 +1,7 @@
 package dev.trimaran.server.metrics;
 
 import dev.trimaran.server.http.HttpReply;
+import dev.trimaran.server.http.HttpRoute;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.instrumentation.jvm.JvmMetrics;
 import io.prometheus.metrics.model.registry.MultiCollector;
@@ -11,9 +12,14 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -36,6 +42,14 @@ public final class Exposition {
   /** Creates an exposition of a server's own metrics and the metrics of the rest of its node. */
   public Exposition(List<MultiCollector> own, List<MultiCollector> others) {
     this.collectors = Stream.concat(own.stream(), others.stream()).toList();
+  }
+
+  /** Returns a route that scrapes on its own thread, because the lag of a projection is on disk. */
+  public static HttpRoute route(Supplier<HttpReply> scrape) {
+    var thread =
+        new ThreadPoolExecutor(
+            0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), Thread.ofVirtual().factory());
+    return query -> CompletableFuture.supplyAsync(scrape, thread);
   }
 
   /** Returns the current values of all metrics. */

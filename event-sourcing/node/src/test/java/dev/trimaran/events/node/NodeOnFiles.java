@@ -3,6 +3,8 @@ package dev.trimaran.events.node;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.memory.MemoryAccount;
 import dev.trimaran.base.memory.Purpose;
+import dev.trimaran.base.port.Disk;
+import dev.trimaran.base.port.World;
 import dev.trimaran.io.RealWorld;
 import dev.trimaran.io.RealWorldConfig;
 import dev.trimaran.io.loopback.FreePorts;
@@ -15,6 +17,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /** An event store node in the test's JVM, with real files and sockets. Its cluster ID is 9. */
 public record NodeOnFiles(RealWorld real, RaftGroups groups, EventNode node)
@@ -26,6 +29,19 @@ public record NodeOnFiles(RealWorld real, RaftGroups groups, EventNode node)
   /** Starts the only member of a cluster. */
   public static NodeOnFiles start(Path directory, EventNodeConfig config) throws IOException {
     return start(directory, config, addresses(config.raft().self()));
+  }
+
+  /** Starts the only member of a cluster, on a decorated disk. */
+  public static NodeOnFiles start(Path directory, EventNodeConfig config, UnaryOperator<Disk> disk)
+      throws IOException {
+    NodeId self = config.raft().self();
+    RealWorld real = openWorld(directory, self, addresses(self));
+    World own = real.world();
+    var world =
+        new World(
+            own.clock(), own.randomness(), disk.apply(own.disk()), own.network(), own.loops());
+    RaftGroups groups = RaftGroups.open(world);
+    return new NodeOnFiles(real, groups, EventNode.start(groups, world, config));
   }
 
   /** Starts one of the given members. */

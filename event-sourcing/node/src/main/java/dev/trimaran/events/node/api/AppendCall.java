@@ -90,7 +90,9 @@ final class AppendCall implements StreamObserver<AppendReq> {
     closed = true;
     batch.clear();
     Replies.send(
-        memory.write(() -> services.write(command)).thenApply(result -> response(write, result)),
+        memory
+            .write(() -> services.writer().write(command))
+            .thenApply(result -> response(write, result)),
         observer);
   }
 

@@ -102,7 +102,7 @@ final class AppendSessionCall implements StreamObserver<AppendRequest> {
     writes.clear();
     streams.clear();
     Replies.send(
-        memory.write(() -> services.write(command)).thenApply(AppendSessionCall::response),
+        memory.write(() -> services.writer().write(command)).thenApply(AppendSessionCall::response),
         observer);
   }
 

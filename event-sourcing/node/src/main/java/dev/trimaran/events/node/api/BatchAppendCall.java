@@ -199,7 +199,7 @@ final class BatchAppendCall implements StreamObserver<BatchAppendReq> {
             services.clock().currentTimeMillis(), List.of(append.toStreamAppend()), null);
     append
         .memory
-        .writeAfter(submitted, () -> services.write(command))
+        .writeAfter(submitted, () -> services.writer().write(command))
         .whenComplete((result, problem) -> respond(append, result, problem));
     submitted = append.memory.submitted();
   }

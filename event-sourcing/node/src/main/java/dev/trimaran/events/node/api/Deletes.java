@@ -47,6 +47,7 @@ final class Deletes {
             EventId.random(services.randomness()));
     Replies.send(
         services
+            .writer()
             .write(command)
             .thenApply(result -> response.apply(position(stream, expected, result))),
         observer);
@@ -99,7 +100,10 @@ final class Deletes {
         stream,
         expected,
         truncation.write(
-            services::write, guard, StreamMetadata.DELETED, services.clock().currentTimeMillis()));
+            services.writer(),
+            guard,
+            StreamMetadata.DELETED,
+            services.clock().currentTimeMillis()));
   }
 
   /**

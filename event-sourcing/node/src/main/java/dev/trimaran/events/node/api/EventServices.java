@@ -2,8 +2,6 @@ package dev.trimaran.events.node.api;
 
 import dev.trimaran.base.port.Clock;
 import dev.trimaran.base.port.Randomness;
-import dev.trimaran.events.core.model.CommandResult;
-import dev.trimaran.events.core.model.EventCommand;
 import dev.trimaran.events.core.model.EventLimits;
 import dev.trimaran.events.node.budget.CallMemory;
 import dev.trimaran.events.node.group.PersistentGroups;
@@ -13,15 +11,12 @@ import dev.trimaran.events.node.model.EventReader;
 import dev.trimaran.events.node.model.EventWriter;
 import dev.trimaran.events.node.model.LinkReader;
 import dev.trimaran.events.node.model.ReadBarrier;
-import dev.trimaran.events.node.write.MetadataOnlyWriter;
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -31,6 +26,8 @@ import java.util.function.Supplier;
 /**
  * Holds the dependencies that the gRPC services share, and creates the services.
  *
+ * @param writer applies KurrentDB's rules, so it includes a {@link
+ *     dev.trimaran.events.node.write.MetadataOnlyWriter}
  * @param barrier waits until this node has applied all committed log entries
  * @param clock the source of event timestamps
  * @param randomness the source of ids for events that the node itself writes
@@ -48,18 +45,6 @@ public record EventServices(
     CallThreads callers,
     ApiConfig config,
     CallMemory memory) {
-
-  /**
-   * Writes a command. As in KurrentDB, a stream that has metadata but no events satisfies the
-   * expectation that the stream exists.
-   */
-  CompletableFuture<CommandResult> write(EventCommand command) {
-    try {
-      return new MetadataOnlyWriter(writer, reader).write(command);
-    } catch (UncheckedIOException e) {
-      return CompletableFuture.failedFuture(e.getCause());
-    }
-  }
 
   /**
    * Blocks until this node has applied all committed log entries. The node must first obtain the

@@ -8,6 +8,7 @@ import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.node.budget.Claim;
 import dev.trimaran.events.node.model.EventReader;
 import dev.trimaran.events.node.model.EventReader.StreamPage;
+import dev.trimaran.events.node.model.MemoryOnly;
 import dev.trimaran.events.node.model.ReadMeter;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -81,9 +82,9 @@ final class ReadCall implements ReadThreads.ReadTask {
   }
 
   /**
-   * Serves a small stream read on the calling thread, if the whole result can be sent at once. Link
-   * streams such as {@code $ce-<category>} are excluded, because computing their revisions requires
-   * a pass over the whole index.
+   * Serves a small stream read on the calling thread, if it is in memory and can be sent at once.
+   * Link streams such as {@code $ce-<category>} are excluded, because computing their revisions
+   * requires a pass over the whole index.
    */
   @Override
   public boolean tryInline() {
@@ -104,11 +105,11 @@ final class ReadCall implements ReadThreads.ReadTask {
     var stream = new StreamRead(streams, options, replies);
     StreamPage page;
     try (var ignored = ReadMeter.bind(MAX_INLINE_HEAP_BYTES, more -> false)) {
-      page = stream.read(MAX_INLINE_EVENTS, MAX_INLINE_BYTES).content();
+      page = MemoryOnly.attempt(() -> stream.read(MAX_INLINE_EVENTS, MAX_INLINE_BYTES).content());
     } catch (ReadMeter.Exhausted e) {
       return false;
     }
-    if (!stream.isLast(page)) {
+    if (page == null || !stream.isLast(page)) {
       return false;
     }
     for (RecordedEvent event : page.events()) {

@@ -16,18 +16,15 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class ReadThreads {
 
-  /**
-   * How long inline reads are suspended after they have become slow. Slow inline reads probably had
-   * to wait for the disk.
-   */
+  /** How long inline reads are suspended after they have become slow. */
   private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** A read that is run in the gRPC context of its call. */
   interface ReadTask {
 
     /**
-     * Serves a small read without waiting for the client. For a larger read, does nothing and
-     * returns false.
+     * Serves a small read without waiting for the client or the disk. For any other read, does
+     * nothing and returns false.
      */
     boolean tryInline();
 

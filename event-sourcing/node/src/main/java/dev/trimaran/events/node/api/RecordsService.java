@@ -46,7 +46,7 @@ final class RecordsService extends StreamsServiceGrpc.StreamsServiceImplBase {
     try {
       RecordsAppend append = RecordsAppend.of(request, services, memory);
       Replies.send(
-          memory.write(() -> services.write(append.command())).thenApply(append::response),
+          memory.write(() -> services.writer().write(append.command())).thenApply(append::response),
           observer);
     } catch (RuntimeException e) {
       memory.abandon();

@@ -1,5 +1,7 @@
 package dev.trimaran.events.node.machine;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.trimaran.base.InvariantViolation;
 import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.events.core.codec.CommandCodec;
@@ -9,6 +11,7 @@ import dev.trimaran.events.core.state.LoadedCommand;
 import dev.trimaran.events.core.stream.RowKeys;
 import dev.trimaran.events.core.table.ChangedRows;
 import dev.trimaran.events.node.model.IndexSink;
+import dev.trimaran.events.node.model.MemoryOnly;
 import dev.trimaran.events.node.table.EventTable;
 import dev.trimaran.events.node.table.TableContext;
 import dev.trimaran.raft.core.model.Entry;
@@ -20,34 +23,99 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** The commands that will be applied next, with their rows. */
 final class Batch {
 
-  private record Loaded(long index, LoadedCommand command) {}
+  /** Exactly one of {@code command} and {@code read} is set. */
+  private record Loaded(
+      long index,
+      @Nullable LoadedCommand command,
+      @Nullable CompletableFuture<LoadedCommand> read) {
+
+    LoadedCommand get() {
+      return command != null ? command : requireNonNull(read).resultNow();
+    }
+  }
+
+  private static final CompletableFuture<?> NO_READS = CompletableFuture.completedFuture(true);
 
   private final Deque<Loaded> commands = new ArrayDeque<>();
   private final long maxBytes;
+  private final Executor pool;
+
+  /** The number of entries in the batch, including those without a command. */
+  private int count;
+
+  /** The background reads of a postponed batch. No row changes before they have all finished. */
+  private CompletableFuture<?> reads = NO_READS;
 
   Batch(TableContext context) {
     this.maxBytes = context.bufferBytes() / 2;
+    this.pool = context.world().loops()::offload;
   }
 
-  /** Loads at least one of the entries, and returns their number. */
-  int load(List<Entry> entries, RowKeys keys, EventTable table) throws IOException {
+  /**
+   * Loads at least one of the entries, and returns their number.
+   *
+   * @param retry null if the caller may wait for the disk. Otherwise, rows that are not in memory
+   *     are read concurrently in the background. The result is 0 until the reads have finished,
+   *     which runs {@code retry}
+   */
+  int load(List<Entry> entries, RowKeys keys, EventTable table, @Nullable Runnable retry)
+      throws IOException {
+    if (reads == NO_READS) {
+      reads = select(entries, keys, table, retry == null);
+      if (reads != NO_READS) {
+        reads.whenComplete((unused, failure) -> requireNonNull(retry).run());
+      }
+    }
+    if (!reads.isDone()) {
+      return 0;
+    }
+    try {
+      reads.join();
+      return count;
+    } catch (CompletionException e) {
+      if (e.getCause() instanceof IOException failure) {
+        throw failure;
+      }
+      throw e;
+    } finally {
+      reads = NO_READS;
+    }
+  }
+
+  private CompletableFuture<?> select(
+      List<Entry> entries, RowKeys keys, EventTable table, boolean mayWait) throws IOException {
     commands.clear();
-    int count = 0;
+    count = 0;
+    CompletableFuture<?> started = NO_READS;
     for (long bytes = 0; count < entries.size() && bytes <= maxBytes; count++) {
       Entry entry = entries.get(count);
       EventCommand command = entry.kind() == EntryKind.COMMAND ? tryDecode(entry) : null;
       if (command != null) {
-        LoadedCommand loaded = LoadedCommand.load(command, keys, table);
-        commands.add(new Loaded(entry.index(), loaded));
-        bytes += entry.data().length + loaded.maxRows() * ChangedRows.ROW_BYTES;
+        MemoryOnly.Work<LoadedCommand, IOException> load =
+            () -> LoadedCommand.load(command, keys, table);
+        LoadedCommand loaded = mayWait ? load.run() : MemoryOnly.attempt(load);
+        CompletableFuture<LoadedCommand> read =
+            loaded == null ? MemoryOnly.repeat(load, pool) : null;
+        started = read == null ? started : CompletableFuture.allOf(started, read);
+        commands.add(new Loaded(entry.index(), loaded, read));
+        bytes += entry.data().length + maxRows(command, loaded) * ChangedRows.ROW_BYTES;
       }
     }
-    return count;
+    return started;
+  }
+
+  private static long maxRows(EventCommand command, @Nullable LoadedCommand loaded) {
+    return loaded != null
+        ? loaded.maxRows()
+        : LoadedCommand.writes(command).stream().mapToLong(LoadedCommand::maxRows).sum();
   }
 
   private static @Nullable EventCommand tryDecode(Entry entry) {
@@ -67,7 +135,7 @@ final class Batch {
     try {
       LoadedCommand loaded =
           !commands.isEmpty() && commands.element().index == index
-              ? commands.remove().command
+              ? commands.remove().get()
               : LoadedCommand.load(CommandCodec.decodeToDecide(command), state.keys(), table);
       return new EventResult(
           state.apply(

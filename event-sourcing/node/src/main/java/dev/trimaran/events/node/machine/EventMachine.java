@@ -125,8 +125,11 @@ public final class EventMachine implements StateMachine, Heads {
       if (!hasRoom()) {
         return 0;
       }
-      int count = batch.load(entries, keys, table);
-      retry = NOTHING;
+      // A running node may apply entries on a thread that serves sockets or writes the log.
+      int count = batch.load(entries, keys, table, isStarted ? newRetry : null);
+      if (count > 0) {
+        retry = NOTHING;
+      }
       return count;
     } catch (IOException e) {
       if (isStarted) {

@@ -40,7 +40,7 @@ public final class ScratchMachine implements StateMachine, AutoCloseable {
     table.onProgress(retry);
     List<Entry> wanted = entries.subList(0, (int) Math.min(entries.size(), lastIndex - applied));
     try {
-      return table.hasRoomForReplay() ? batch.load(wanted, state.keys(), table) : 0;
+      return table.hasRoomForReplay() ? batch.load(wanted, state.keys(), table, null) : 0;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

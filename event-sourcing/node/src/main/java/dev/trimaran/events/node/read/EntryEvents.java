@@ -8,6 +8,7 @@ import dev.trimaran.events.core.codec.StoredEvent;
 import dev.trimaran.events.core.filter.EventSelector;
 import dev.trimaran.events.core.model.EventId;
 import dev.trimaran.events.node.memory.LruCache;
+import dev.trimaran.events.node.model.MemoryOnly;
 import dev.trimaran.events.node.model.ReadMeter;
 import dev.trimaran.events.node.storage.EventIndex;
 import dev.trimaran.raft.core.model.Entry;
@@ -19,6 +20,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +52,7 @@ final class EntryEvents implements AutoCloseable {
    * What all reads of a reader share.
    *
    * @param scanLock lets the concurrent readers of a very large entry share one pass over it
+   * @param logReads limits the reads that hold an uncounted buffer while they wait for the disk
    * @param maxArrayBytes the length after which an event's data and metadata are cut off
    */
   record Sources(
@@ -57,6 +60,7 @@ final class EntryEvents implements AutoCloseable {
       LogReader log,
       LruCache<CommandMap.Key, CommandMap> maps,
       ReentrantLock scanLock,
+      Semaphore logReads,
       int maxArrayBytes) {}
 
   private final Sources sources;
@@ -168,10 +172,16 @@ final class EntryEvents implements AutoCloseable {
     dropEntries();
     int count = Math.clamp(last - entry + 1, 1, MAX_ENTRIES);
     int maxBytes = Math.clamp(budget.payloadBytes(), MIN_READ_BYTES, MAX_READ_BYTES);
-    entries =
-        sources.log instanceof PartialLog partial
-            ? partial.readSmall(entry, count, maxBytes)
-            : sources.log.read(entry, count, maxBytes);
+    MemoryOnly.beforeDiskRead();
+    sources.logReads.acquireUninterruptibly();
+    try {
+      entries =
+          sources.log instanceof PartialLog partial
+              ? partial.readSmall(entry, count, maxBytes)
+              : sources.log.read(entry, count, maxBytes);
+    } finally {
+      sources.logReads.release();
+    }
     long bytes = 0;
     for (Entry each : entries) {
       bytes += ENTRY_OVERHEAD_BYTES + each.data().length;

@@ -13,6 +13,7 @@ import dev.trimaran.raft.node.LogReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.ReentrantLock;
 
 /** Reads the events at given positions. */
@@ -29,6 +30,8 @@ final class EventFetcher {
 
   private static final int MAX_LOCATIONS = 512;
 
+  private static final int MAX_LOG_READS = 32;
+
   /** Enough of an event's data to tell whether it is encrypted, and with which key. */
   private static final int PREFIX_BYTES = 64;
 
@@ -40,7 +43,12 @@ final class EventFetcher {
   EventFetcher(EventIndex index, LogReader log) {
     this(
         new EntryEvents.Sources(
-            index, log, index.caches().newReaderCache(), new ReentrantLock(), Integer.MAX_VALUE));
+            index,
+            log,
+            index.caches().newReaderCache(),
+            new ReentrantLock(),
+            new Semaphore(MAX_LOG_READS),
+            Integer.MAX_VALUE));
   }
 
   private EventFetcher(EntryEvents.Sources sources) {
@@ -51,7 +59,12 @@ final class EventFetcher {
   EventFetcher withoutPayloads() {
     return new EventFetcher(
         new EntryEvents.Sources(
-            sources.index(), sources.log(), sources.maps(), sources.scanLock(), PREFIX_BYTES));
+            sources.index(),
+            sources.log(),
+            sources.maps(),
+            sources.scanLock(),
+            sources.logReads(),
+            PREFIX_BYTES));
   }
 
   /**

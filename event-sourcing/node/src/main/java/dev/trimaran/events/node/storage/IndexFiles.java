@@ -7,6 +7,7 @@ import dev.trimaran.events.core.index.SealedSegment;
 import dev.trimaran.events.core.index.Section;
 import dev.trimaran.events.core.index.SegmentDirectory;
 import dev.trimaran.events.node.memory.LruCache;
+import dev.trimaran.events.node.model.MemoryOnly;
 import dev.trimaran.raft.node.model.DamagedFileException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -251,6 +252,7 @@ final class IndexFiles {
   }
 
   private <T> T readOrDiscard(long first, int offset, Read<T> read) throws IOException {
+    MemoryOnly.beforeDiskRead();
     SharedFile opened = acquire(first);
     try {
       return read.from(opened.file);

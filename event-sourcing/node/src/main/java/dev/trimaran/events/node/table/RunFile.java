@@ -10,6 +10,7 @@ import dev.trimaran.events.core.table.RowKey;
 import dev.trimaran.events.core.table.Rows;
 import dev.trimaran.events.core.table.Run;
 import dev.trimaran.events.core.table.RunReader;
+import dev.trimaran.events.node.model.MemoryOnly;
 import dev.trimaran.events.node.storage.FileReads;
 import dev.trimaran.events.node.storage.IndexCaches;
 import dev.trimaran.raft.node.model.DamagedFileException;
@@ -84,6 +85,7 @@ final class RunFile implements Rows<IOException> {
   }
 
   private ByteBuffer block(long offset, int bytes) throws IOException {
+    MemoryOnly.beforeDiskRead();
     try {
       return RunReader.verify(FileReads.read(file, offset, bytes), run(), offset);
     } catch (DecodeException | IOException e) {

@@ -35,8 +35,8 @@ public final class UndeletingWriter implements EventWriter {
   /** The maximum number of attempts if other clients keep deleting and restoring the stream. */
   private static final int MAX_ATTEMPTS = 3;
 
-  /** A lookup may wait for the disk, so the caller's event loop makes only a few of them. */
-  private static final int MAX_INLINE_LOOKUPS = 100;
+  /** The caller may be an event loop, so it makes only a few lookups. */
+  static final int MAX_INLINE_LOOKUPS = 100;
 
   private static final int QUEUED_STREAM_BYTES = 96;
 

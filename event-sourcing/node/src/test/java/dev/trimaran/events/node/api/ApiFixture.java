@@ -23,8 +23,10 @@ import dev.trimaran.events.node.model.EventWriter;
 import dev.trimaran.events.node.scavenge.ScavengeConfig;
 import dev.trimaran.events.node.storage.IndexConfig;
 import dev.trimaran.events.node.write.IdempotentWriter;
+import dev.trimaran.events.node.write.MetadataOnlyWriter;
 import dev.trimaran.events.node.write.Truncation;
 import dev.trimaran.events.node.write.UndeletingWriter;
+import dev.trimaran.events.node.write.WriteQueue;
 import dev.trimaran.io.SystemClock;
 import dev.trimaran.raft.core.model.Retention;
 import dev.trimaran.raft.core.model.Role;
@@ -118,10 +120,14 @@ final class ApiFixture implements AutoCloseable {
 
   ApiFixture(Path directory, ScavengeConfig scavenge, EventLimits limits, CallMemory memory)
       throws IOException {
+    this(NodeOnFiles.start(directory, config(limits).withScavenge(scavenge)), limits, memory);
+  }
+
+  ApiFixture(NodeOnFiles running, EventLimits limits, CallMemory memory) throws IOException {
+    this.running = running;
     this.memory = memory;
     this.limits = limits;
     InetSocketAddress listen = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-    running = NodeOnFiles.start(directory, config(limits).withScavenge(scavenge));
     node = running.node();
     EventServices services = services();
     persistent = PersistentGroups.start(ports());
@@ -167,13 +173,16 @@ final class ApiFixture implements AutoCloseable {
 
   EventServices services() {
     EventWriter writer = command -> writing.apply(node.writer()).write(command);
-    return new EventServices(
-        node.reader(),
-        node.links(),
+    var undeleting =
         new UndeletingWriter(
             new IdempotentWriter(writer, node.reader()),
             node.reader(),
-            new Truncation(node.reader(), new SeededRandomness(3))),
+            new Truncation(node.reader(), new SeededRandomness(3)));
+    var queue = new WriteQueue(node.reader(), running.real().world().loops()::offload);
+    return new EventServices(
+        node.reader(),
+        node.links(),
+        queue.before(new MetadataOnlyWriter(undeleting, node.reader())),
         () -> {
           catchingUp.run();
           return node.raft().readIndex();

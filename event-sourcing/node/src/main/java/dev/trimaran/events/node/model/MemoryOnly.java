@@ -1,0 +1,68 @@
+package dev.trimaran.events.node.model;
+
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets a thread that must not wait for the disk attempt work that usually needs only memory. Only
+ * the caches know whether they have a block or an entry, so they abandon the attempt before they
+ * read a file. The caller then repeats the work on a thread that may wait.
+ */
+public final class MemoryOnly {
+
+  private static final ThreadLocal<Boolean> IS_ATTEMPTING = ThreadLocal.withInitial(() -> false);
+
+  /** Work that has no side effects before its last read. */
+  public interface Work<T, X extends Exception> {
+    T run() throws X;
+  }
+
+  private static final class Abandoned extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    Abandoned() {
+      super("the data is not in memory", null, false, false);
+    }
+  }
+
+  private MemoryOnly() {}
+
+  /** Returns the result of the work, or null if the work needs the disk. */
+  public static <T, X extends Exception> @Nullable T attempt(Work<T, X> work) throws X {
+    Boolean outer = IS_ATTEMPTING.get();
+    IS_ATTEMPTING.set(true);
+    try {
+      return work.run();
+    } catch (Abandoned e) {
+      return null;
+    } finally {
+      IS_ATTEMPTING.set(outer);
+    }
+  }
+
+  /** Repeats abandoned work on a thread of {@code pool}, which may wait for the disk. */
+  public static <T> CompletableFuture<T> repeat(Work<T, IOException> work, Executor pool) {
+    return CompletableFuture.supplyAsync(
+        () -> {
+          try {
+            return work.run();
+          } catch (IOException e) {
+            throw new CompletionException(e);
+          }
+        },
+        pool);
+  }
+
+  /**
+   * Abandons the current thread's attempt, if there is one. Call this method before reading a file,
+   * and before taking a lock that another thread may hold while it reads one.
+   */
+  public static void beforeDiskRead() {
+    if (IS_ATTEMPTING.get()) {
+      throw new Abandoned();
+    }
+  }
+}
