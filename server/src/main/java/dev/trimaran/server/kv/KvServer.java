@@ -190,7 +190,7 @@ public final class KvServer implements AutoCloseable {
     routes.put(
         "/version", query -> CompletableFuture.completedFuture(HttpReply.json(200, versions)));
     routes.put(EndpointsRoute.PATH, EndpointsRoute.of(config, ServerConfig.Role.KV));
-    routes.put("/metrics", query -> CompletableFuture.completedFuture(scrape.get()));
+    routes.put("/metrics", Exposition.route(scrape));
     return routes;
   }
 
