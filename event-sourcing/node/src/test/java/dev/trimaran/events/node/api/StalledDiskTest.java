@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimaran.base.memory.MemoryAccount;
 import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.events.core.filter.EventFilter;
+import dev.trimaran.events.core.index.SealedSegment;
 import dev.trimaran.events.core.model.CommandResult;
 import dev.trimaran.events.core.model.ContentType;
 import dev.trimaran.events.core.model.Direction;
@@ -17,6 +18,7 @@ import dev.trimaran.events.node.NodeOnFiles;
 import dev.trimaran.events.node.budget.CallMemory;
 import dev.trimaran.events.node.model.EventWriter;
 import dev.trimaran.events.node.model.MemoryOnly;
+import dev.trimaran.events.node.storage.EventIndex;
 import dev.trimaran.io.SystemClock;
 import dev.trimaran.testsupport.Await;
 import java.io.IOException;
@@ -199,15 +201,25 @@ final class StalledDiskTest {
   }
 
   @Test
-  void aReadThatNeedsTheTableTheIndexOrTheLogIsNotServedInline() throws IOException {
-    var reader = fixture.node().reader();
-    reader.state("seat-1"); // Its row is in memory, but not its index blocks.
-    reader.readStream("seat-3000", 0, Direction.FORWARDS, 10, 1024); // It needs only the log.
+  void aReadThatNeedsTheDiskIsNotServedInline() throws IOException {
     disk.stall();
 
     assertThat(readsInline(coldStreams().getFirst())).isFalse();
-    assertThat(readsInline("seat-1")).isFalse();
-    assertThat(readsInline("seat-3000")).isFalse();
     assertThat(readsInline("hot")).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anAttemptReadsNeitherTheIndexNorTheLog(boolean isIndexCached) throws IOException {
+    EventIndex index = fixture.node().index();
+    Await.until("the index file", () -> index.view().segmentAt(1) instanceof SealedSegment);
+    MemoryOnly.Work<?, IOException> read =
+        () -> fixture.node().reader().readAll(1, Direction.FORWARDS, 1, 1024);
+    if (isIndexCached) {
+      read.run();
+    }
+    disk.stall();
+
+    assertThat(MemoryOnly.attempt(read)).isNull();
   }
 }
