@@ -20,9 +20,11 @@ import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each test starts with more blocked reads of virtual threads than may run at the same time. */
+@EnabledForJreRange(minVersion = 24)
 final class ReadPoolTest {
 
   private static final int POOL_THREADS = 16;
