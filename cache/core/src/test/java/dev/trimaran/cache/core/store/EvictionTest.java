@@ -41,13 +41,22 @@ class EvictionTest {
   @ParameterizedTest
   @EnumSource(value = Policy.class, names = "NOEVICTION", mode = EnumSource.Mode.EXCLUDE)
   @Tag("slow")
-  void evictsDownToALoweredLimitInOneCall(Policy policy) {
+  void evictsASmallExcessInOneCallAndALargeExcessInSteps(Policy policy) {
     Stores stores = stores(policy, 0);
     for (int i = 0; i < 100_000; i++) {
       stores.set(i, 100, Stores.BEGIN + 1_000 + i);
     }
+    long slightlyLower = stores.store.usedBytes() - MEGABYTE;
+    stores.store.maxBytes(slightlyLower);
+    assertThat(stores.store.makeRoom()).isTrue();
+    assertThat(stores.store.usedBytes()).isLessThanOrEqualTo(slightlyLower);
+
     stores.store.maxBytes(2 * MEGABYTE);
     assertThat(stores.store.makeRoom()).isTrue();
+    assertThat(stores.store.usedBytes()).isGreaterThan(slightlyLower - MEGABYTE);
+    while (stores.store.needsShrinking()) {
+      stores.store.shrink(100);
+    }
     assertThat(stores.store.usedBytes()).isLessThanOrEqualTo(2 * MEGABYTE);
     assertThat(stores.keys.size()).isGreaterThan(9_000);
     Inspection.check(stores.store);

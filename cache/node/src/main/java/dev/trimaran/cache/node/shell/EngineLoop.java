@@ -276,7 +276,8 @@ public final class EngineLoop implements RequestHandler {
   }
 
   private void repeat(Runnable task, long firstMs, long everyMs) {
-    loop.scheduleAtFixedRate(() -> runOrDefer(task), firstMs, everyMs, TimeUnit.MILLISECONDS);
+    loop.scheduleAtFixedRate(
+        () -> script.runOrDefer(task), firstMs, everyMs, TimeUnit.MILLISECONDS);
   }
 
   /** Returns whether a newly enabled append-only log still waits for its base snapshot. */
@@ -370,7 +371,7 @@ public final class EngineLoop implements RequestHandler {
 
   @Override
   public void closed(Connection connection) {
-    runOrDefer(() -> {
+    script.runOrDefer(() -> {
       role.close(client(connection));
       saves.remove(connection);
       logWaits.remove(connection);
@@ -481,7 +482,7 @@ public final class EngineLoop implements RequestHandler {
   }
 
   private void tick() {
-    runOrDefer(() -> {
+    script.runOrDefer(() -> {
       nowMs = clock.currentTimeMillis();
       storeLock.locked(() -> engine.tick(nowMs));
       role.changed();
@@ -527,10 +528,6 @@ public final class EngineLoop implements RequestHandler {
       durabilityQueue.release(role.logChanged(persistence));
       logWaits.settle();
     }
-  }
-
-  private void runOrDefer(Runnable work) {
-    script.runOrDefer(work);
   }
 
   /** Returns the state of the disk, at most one second old. */
@@ -592,7 +589,7 @@ public final class EngineLoop implements RequestHandler {
   /** Frees the off-heap memory of scripts. This must be the last call. */
   public void release() {
     role.stop();
-    runOrDefer(interpreter::close);
+    script.runOrDefer(interpreter::close);
   }
 
   /** Returns whether {@link #close} is writing the final snapshot. Thread-safe. */

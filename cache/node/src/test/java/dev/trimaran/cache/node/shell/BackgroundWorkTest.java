@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.zip.CRC32;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -116,6 +117,8 @@ final class BackgroundWorkTest {
     try {
       loop.execute(
           new Runnable() {
+            private final CRC32 checksum = new CRC32();
+            private final byte[] megabyte = new byte[1 << 20];
             private int tasks;
 
             @Override
@@ -124,9 +127,7 @@ final class BackgroundWorkTest {
                 loop.schedule(() -> tasksBeforeTimer.complete(tasks), 0, TimeUnit.SECONDS);
               }
               // Netty looks at its own clock after every 64 tasks, so each task takes real time.
-              for (long start = System.nanoTime(); System.nanoTime() - start < STEP_NANOS; ) {
-                Thread.onSpinWait();
-              }
+              checksum.update(megabyte);
               if (!tasksBeforeTimer.isDone()) {
                 loop.execute(this);
               }
