@@ -92,11 +92,12 @@ final class Faults {
   }
 
   /** Sends a command to one node's cluster port, where it applies only to that node. */
-  private void operate(String name, String command) {
+  private SimulatedClient operate(String name, String command) {
     cluster.note(command + " on " + name);
     simulation.faults().describe(command + " on " + name);
     SimulatedClient operator = new SimulatedClient(cluster.cache(name), Session.Port.CLUSTER);
     operator.ask(command, unused -> operator.close());
+    return operator;
   }
 
   /** Starts a snapshot, and sometimes cuts the power while it is being written. */
@@ -110,17 +111,31 @@ final class Faults {
     }
   }
 
-  /** The operator declares a crashed node lost. The node later restarts with its files anyway. */
+  /**
+   * The operator declares a crashed node lost. The node later restarts with its files anyway. If
+   * the command is still unanswered by then, it may apply to the new process, which then exits
+   * once.
+   */
   private void declareLost(String name) {
     busy.add(name);
     cluster.kill(name);
     after(
         1500,
         () -> {
-          if (!cluster.running.isEmpty()) {
-            operate(cluster.running.firstKey(), "RING REMOVE " + name + " LOST");
-          }
-          lasting(name, "declared lost", () -> {}, () -> restart(name));
+          SimulatedClient operator =
+              cluster.running.isEmpty()
+                  ? null
+                  : operate(cluster.running.firstKey(), "RING REMOVE " + name + " LOST");
+          lasting(
+              name,
+              "declared lost",
+              () -> {},
+              () -> {
+                if (operator != null && !operator.isClosed()) {
+                  cluster.afterRefusal.put(name, () -> after(100, () -> startIfStopped(name)));
+                }
+                restart(name);
+              });
         });
   }
 

@@ -246,7 +246,12 @@ final class SimulatedCache {
     boolean hasDiskFailed =
         (cause instanceof IOException && !(cause instanceof DiskFullException))
             || (cluster.expectsDamage && cause.getCause() instanceof DamagedFileException);
-    if ((cause instanceof RefusedByClusterException && cluster.allowsRefusals)
+    boolean isRefused = cause instanceof RefusedByClusterException;
+    Runnable reaction = isRefused ? cluster.afterRefusal.remove(name) : null;
+    if (reaction != null) {
+      reaction.run();
+    }
+    if ((isRefused && (cluster.allowsRefusals || reaction != null))
         || (hasDiskFailed && cluster.allowsDiskFailures)) {
       log.accept(Level.ERROR, "the cache is stopping: " + cause.getMessage());
       state = State.EXITED;

@@ -135,6 +135,9 @@ final class SimulatedCluster {
   /** Whether a node that the cluster rejects just exits. By default, the test fails. */
   boolean allowsRefusals;
 
+  /** The nodes that the cluster may reject once, each with the operator's reaction. */
+  final Map<String, Runnable> afterRefusal = new TreeMap<>();
+
   /** Whether a node whose disk fails just exits. By default, the test fails. */
   boolean allowsDiskFailures;
 
