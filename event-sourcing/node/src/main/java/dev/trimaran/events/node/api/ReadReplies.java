@@ -47,6 +47,7 @@ final class ReadReplies implements AutoCloseable {
   private final Claim linked;
   private final ReadPermission readPermission = ReadPermission.KEY.get();
   private KnownTargets targets = KnownTargets.NONE;
+  private boolean hasReadPage;
 
   ReadReplies(EventServices services, ReadOptions options, MeteredSender<PackedMessages> out) {
     this(services, options, out, FLUSH_BYTES);
@@ -89,9 +90,12 @@ final class ReadReplies implements AutoCloseable {
   /** Reads a page when the client is ready for it, and counts the page until {@link #endPage}. */
   private <P> P nextPage(Claim.Read<P> read, ToLongFunction<P> heapBytes)
       throws IOException, InterruptedException {
-    // Yield explicitly. Virtual threads are not preempted, and a read whose filter matches few
-    // events can run for a long time without blocking.
-    Thread.yield();
+    // Virtual threads are not preempted, and a read whose filter matches few events can run for a
+    // long time without blocking. Most reads have one page, and a yield wakes another carrier.
+    if (hasReadPage) {
+      Thread.yield();
+    }
+    hasReadPage = true;
     out.awaitReady();
     return page.read(pageBytes, read, heapBytes, out::isCancelled);
   }
