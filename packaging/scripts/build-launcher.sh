@@ -81,6 +81,7 @@ lock() {
     rm "$out/probe.$$"
   done
   trained=
+  progress=
   while kill -0 $$ && touch -c "$lock/$$"; do
     sleep 5
   done >/dev/null 2>&1 </dev/null &
@@ -92,7 +93,7 @@ lock() {
 unlock() {
   trap - EXIT INT TERM HUP
   # shellcheck disable=SC2086 # numbers are words
-  kill $holding $trained 2>/dev/null || true
+  kill $holding $trained $progress 2>/dev/null || true
   wait "$holding" 2>/dev/null || true
   { rm -f "$lock/$$"; rmdir "$lock"; } 2>/dev/null || true
 }
@@ -106,10 +107,9 @@ build() {
   latest=$(newer_than "$new/stamp" -exec ls -dt {} + | head -n 1)
   [ -z "$latest" ] || touch -r "$latest" "$new/stamp" || true
   [ ! -t 2 ] || echo "trimaran: building (the first build takes a minute or two) ..." >&2
-  if ! (cd "$root" && JAVA_HOME=$jdk mvn -q -B -T2 -Dmaven.test.skip=true \
-    -pl cli -am package) >"$out/build.log" 2>&1 </dev/null; then
+  if ! run_maven; then
     rm -rf "$new"
-    grep -v '^\[WARNING\]' "$out/build.log" | tail -n 30 >&2
+    grep -vE '^\[(INFO|WARNING)\]' "$out/build.log" | tail -n 30 >&2
     fail "the build failed; the full output is in $out/build.log"
   fi
   collect
@@ -119,6 +119,39 @@ build() {
   printf '%s\n' "$generation" >"$out/current.$$"
   mv -f "$out/current.$$" "$out/current"
   tidy
+}
+
+run_maven() {
+  : >"$out/build.log"
+  if [ -t 2 ]; then
+    while sleep 1 && kill -0 $$ 2>/dev/null; do
+      show_progress
+    done >&2 </dev/null &
+    progress=$!
+  fi
+  maven_status=0
+  (cd "$root" && JAVA_HOME=$jdk mvn -B -T2 -Dmaven.test.skip=true -pl cli -am package) \
+    >"$out/build.log" 2>&1 </dev/null || maven_status=$?
+  if [ -n "$progress" ]; then
+    kill "$progress"
+    wait "$progress" 2>/dev/null
+    progress=
+    show_progress >&2
+    echo >&2
+  fi
+  return $maven_status
+}
+
+# Overwrites the terminal's current line with what Maven has logged so far.
+show_progress() {
+  awk '/ Downloaded from / {
+      sub(/.*\(/, "")
+      megabytes += $1 / ($2 ~ /^MB/ ? 1 : $2 ~ /^kB/ ? 1000 : 1000000)
+    }
+    / Building .*\[[0-9]+\/[0-9]+\]/ { split($NF, module, /[^0-9]+/) }
+    END {
+      printf "\rtrimaran: %s%d MB downloaded", module[2] ? "module " module[2] " of " module[3] ", " : "", megabytes
+    }' "$out/build.log"
 }
 
 # Copies the jars of the class path below $out, so that the checkout can be moved, and run by users

@@ -16,12 +16,23 @@
     <javadoc.sources>base.(port.|tls.|value.)?[A-Za-z0-9-]+|base.hosting.DirectPort|base.memory.(Memory(Account|Plan|Pool)|Purpose|Reservation)</javadoc.sources>
   </properties>
 
-  <dependencies>
-    <dependency>
-      <groupId>dev.trimaran</groupId>
-      <artifactId>trimaran-test-support</artifactId>
-      <version>${project.version}</version>
-      <scope>test</scope>
-    </dependency>
-  </dependencies>
+  <profiles>
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+          <value>!true</value>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.trimaran</groupId>
+          <artifactId>trimaran-test-support</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -1,7 +1,7 @@
 package dev.trimaran.io;
 
 import dev.trimaran.base.port.Clock;
-import dev.trimaran.simulation.conformance.ClockConformance;
+import dev.trimaran.io.conformance.ClockConformance;
 import dev.trimaran.testsupport.Await;
 import java.time.Duration;
 

@@ -1,7 +1,7 @@
 package dev.trimaran.io;
 
 import dev.trimaran.base.port.Randomness;
-import dev.trimaran.simulation.conformance.RandomnessConformance;
+import dev.trimaran.io.conformance.RandomnessConformance;
 
 class SystemRandomnessConformanceTest extends RandomnessConformance {
 

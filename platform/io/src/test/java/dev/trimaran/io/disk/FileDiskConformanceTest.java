@@ -1,7 +1,7 @@
 package dev.trimaran.io.disk;
 
 import dev.trimaran.base.port.Disk;
-import dev.trimaran.simulation.conformance.DiskConformance;
+import dev.trimaran.io.conformance.DiskConformance;
 import dev.trimaran.testsupport.Await;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import dev.trimaran.base.port.Completion;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.Disk.IoQueue;
 import dev.trimaran.base.port.DiskFile;
-import dev.trimaran.simulation.conformance.DiskConformance;
+import dev.trimaran.io.conformance.DiskConformance;
 import dev.trimaran.simulation.windows.WindowsFileSystem;
 import dev.trimaran.testsupport.Await;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.trimaran.io.loop;
 
 import dev.trimaran.base.port.Loops;
-import dev.trimaran.simulation.conformance.LoopsConformance;
+import dev.trimaran.io.conformance.LoopsConformance;
 import dev.trimaran.testsupport.Await;
 import java.util.function.BooleanSupplier;
 

@@ -17,9 +17,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.clients.producer.RecordMetadata;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A single Kafka broker that is also the controller. It has one topic with one partition, and syncs
@@ -36,6 +34,7 @@ final class KafkaSystem implements EventSystem {
   private final Path jars;
   private final int dataBytes;
   private int port;
+  private @Nullable ClassLoader client;
 
   KafkaSystem(ServerGroup group, Path jars, int dataBytes) {
     this.group = group;
@@ -91,17 +90,20 @@ final class KafkaSystem implements EventSystem {
         group.directory().resolve("data"));
   }
 
-  private boolean acceptsMessage() throws InterruptedException {
-    try (KafkaProducer<byte[], byte[]> producer = producer()) {
-      producer.send(new ProducerRecord<>(TOPIC, new byte[1])).get(5, TimeUnit.SECONDS);
+  private boolean acceptsMessage() throws IOException, InterruptedException {
+    try (KafkaProducer producer = producer()) {
+      producer.send(TOPIC, new byte[1]).get(5, TimeUnit.SECONDS);
       return true;
     } catch (ExecutionException | TimeoutException _) {
       return false;
     }
   }
 
-  private KafkaProducer<byte[], byte[]> producer() {
-    return KafkaProducers.open("127.0.0.1:" + port);
+  private KafkaProducer producer() throws IOException {
+    if (client == null) {
+      client = KafkaProducer.loader(jars);
+    }
+    return new KafkaProducer(client, "127.0.0.1:" + port);
   }
 
   @Override
@@ -111,8 +113,8 @@ final class KafkaSystem implements EventSystem {
 
   @Override
   public LoadResult run(EventRow row, Duration ramp, Duration window, LoadGenerator.Probe probe)
-      throws InterruptedException {
-    try (KafkaProducer<byte[], byte[]> producer = producer()) {
+      throws IOException, InterruptedException {
+    try (KafkaProducer producer = producer()) {
       List<ClosedLoop.Call> calls = new ArrayList<>();
       for (int client = 0; client < row.clients(); client++) {
         calls.add(() -> append(producer, row.events()));
@@ -121,13 +123,13 @@ final class KafkaSystem implements EventSystem {
     }
   }
 
-  private boolean append(KafkaProducer<byte[], byte[]> producer, int events)
+  private boolean append(KafkaProducer producer, int events)
       throws ExecutionException, InterruptedException {
-    List<Future<RecordMetadata>> sent = new ArrayList<>(events);
+    List<Future<?>> sent = new ArrayList<>(events);
     for (int i = 0; i < events; i++) {
-      sent.add(producer.send(new ProducerRecord<>(TOPIC, new byte[dataBytes])));
+      sent.add(producer.send(TOPIC, new byte[dataBytes]));
     }
-    for (Future<RecordMetadata> one : sent) {
+    for (Future<?> one : sent) {
       one.get();
     }
     return true;

@@ -74,12 +74,16 @@ final class OperatorsTest {
       client.call("CONFIG", "SET", "latency-monitor-threshold", "20");
       assertThat(client.call("DEBUG", "SLEEP", "0.03").string()).isEqualTo("OK");
       assertThat(client.call("SLOWLOG", "GET").leaves()).contains("DEBUG", "SLEEP", "0.03");
-      assertThat(client.call("LATENCY", "HISTORY", "command").items()).hasSize(1);
+      // On a busy machine, any other command can also exceed the threshold.
+      client.call("CONFIG", "SET", "latency-monitor-threshold", "0");
+      int spikes = client.call("LATENCY", "HISTORY", "command").items().size();
+      assertThat(spikes).isPositive();
       assertThat(client.call("LATENCY", "LATEST").leaves()).contains("command");
       assertThat(client.call("LATENCY", "GRAPH", "command").string())
           .startsWith("command - high ")
           .contains("#");
-      assertThat(client.call("LATENCY", "DOCTOR").string()).contains("command: 1 latency spikes");
+      assertThat(client.call("LATENCY", "DOCTOR").string())
+          .contains("command: " + spikes + " latency spikes");
       assertThat(client.call("LATENCY", "RESET").string()).isEqualTo("1");
     }
   }

@@ -1,4 +1,4 @@
-package dev.trimaran.simulation.conformance;
+package dev.trimaran.io.conformance;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

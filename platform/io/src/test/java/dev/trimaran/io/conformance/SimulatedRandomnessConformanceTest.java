@@ -1,8 +1,8 @@
-package dev.trimaran.simulation;
+package dev.trimaran.io.conformance;
 
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Randomness;
-import dev.trimaran.simulation.conformance.RandomnessConformance;
+import dev.trimaran.simulation.Simulation;
 
 class SimulatedRandomnessConformanceTest extends RandomnessConformance {
 

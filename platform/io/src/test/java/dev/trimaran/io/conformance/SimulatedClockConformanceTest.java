@@ -1,8 +1,8 @@
-package dev.trimaran.simulation;
+package dev.trimaran.io.conformance;
 
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Clock;
-import dev.trimaran.simulation.conformance.ClockConformance;
+import dev.trimaran.simulation.Simulation;
 import java.time.Duration;
 
 class SimulatedClockConformanceTest extends ClockConformance {

@@ -1,21 +1,21 @@
-package dev.trimaran.simulation;
+package dev.trimaran.io.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.NodeId;
-import dev.trimaran.base.port.Loops;
-import dev.trimaran.simulation.conformance.LoopsConformance;
+import dev.trimaran.base.port.Disk;
+import dev.trimaran.simulation.Simulation;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-class SimulatedLoopsConformanceTest extends LoopsConformance {
+class SimulatedDiskConformanceTest extends DiskConformance {
 
   private final Simulation simulation = new Simulation(1);
-  private final Loops loops = simulation.world(new NodeId(1)).loops();
+  private final Disk disk = simulation.world(new NodeId(1)).disk();
 
   @Override
-  protected Loops loops() {
-    return loops;
+  protected Disk disk() {
+    return disk;
   }
 
   @Override

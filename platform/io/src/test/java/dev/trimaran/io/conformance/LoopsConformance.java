@@ -1,4 +1,4 @@
-package dev.trimaran.simulation.conformance;
+package dev.trimaran.io.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -4,6 +4,6 @@
  * abstract JUnit class. JUnit and AssertJ must be on the class path.
  */
 @NullMarked
-package dev.trimaran.simulation.conformance;
+package dev.trimaran.io.conformance;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,10 +1,10 @@
-package dev.trimaran.simulation;
+package dev.trimaran.io.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Network;
-import dev.trimaran.simulation.conformance.NetworkConformance;
+import dev.trimaran.simulation.Simulation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
