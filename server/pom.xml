@@ -166,6 +166,7 @@
         <directory>../docs</directory>
         <includes>
           <include>**/*.md</include>
+          <include>images/benchmarks.svg</include>
         </includes>
         <targetPath>dev/trimaran/server/dashboard/manual</targetPath>
       </resource>

@@ -73,6 +73,9 @@ fill() {
   cp -r "$root/packaging/scripts/jvm" "$1/lib/"
   cp "$root/packaging/scripts/find-jdk.sh" "$root/packaging/scripts/train.sh" "$1/lib/"
   cp -r "$root/LICENSE" "$root/CHANGELOG.md" "$root/docs" "$root/packaging/distribution/README.txt" "$1/"
+  (cd "$1" && find CHANGELOG.md docs -name '*.md') | while IFS= read -r page; do
+    without_source_links "$page" <"$root/$page" >"$1/$page"
+  done
   cp -r "$root/packaging/distribution/licenses" "$1/licenses"
   cp -r "$root/server/src/operating" "$1/share"
   for list in jars cli.jars server.jars; do
@@ -82,6 +85,23 @@ fill() {
     cp "$out/$jar" "$1/lib/"
     has_licence "${jar##*/}"
   done <"$out/$generation/jars"
+}
+
+# without_source_links PAGE: replaces each link to a file that the archive lacks with the link's text.
+without_source_links() {
+  awk -v directory="${1%"${1##*/}"}" '{ text = text $0 "\n" }
+    END {
+      while (match(text, /\[[^][]*\]\([^)]*\)/)) {
+        printf "%s", substr(text, 1, RSTART - 1)
+        link = substr(text, RSTART, RLENGTH)
+        text = substr(text, RSTART + RLENGTH)
+        end = index(link, "](")
+        path = directory substr(link, end + 2)
+        while (sub(/[^.\/]+\/\.\.\//, "", path)) {}
+        printf "%s", path ~ /^(docs\/|CHANGELOG|LICENSE|https?:|#)/ ? link : substr(link, 2, end - 2)
+      }
+      printf "%s", text
+    }'
 }
 
 # Fails unless the table of licenses has a pattern that matches the jar's name.

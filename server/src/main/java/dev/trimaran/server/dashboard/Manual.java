@@ -27,7 +27,7 @@ final class Manual {
   /** Covers the syntax tree and the copies of the HTML. */
   private static final long HEAP_PER_SOURCE_BYTE = 32;
 
-  private static final Pattern PAGE = Pattern.compile("([\\w-]+/){0,3}[\\w-]+\\.md");
+  private static final Pattern PAGE = Pattern.compile("([\\w-]+/){0,3}[\\w-]+\\.(md|svg)");
   private static final List<Extension> EXTENSIONS =
       List.of(TablesExtension.create(), HeadingAnchorExtension.create());
 
@@ -47,16 +47,23 @@ final class Manual {
 
   private Manual() {}
 
-  /** Returns a page such as {@code operations/backup.md} as HTML, if the manual has that page. */
-  static Optional<String> render(String page) throws IOException {
+  /**
+   * Returns a page such as {@code operations/backup.md} as HTML, if the manual has that page. A
+   * directory stands for its README, and a chart is returned as it is.
+   */
+  static Optional<String> render(String path) throws IOException {
+    String page = path.isEmpty() || path.endsWith("/") ? path + "README.md" : path;
     try (InputStream in =
         PAGE.matcher(page).matches() ? Manual.class.getResourceAsStream("manual/" + page) : null) {
       if (in == null) {
         return Optional.empty();
       }
       ReadMeter.reserve(HEAP_PER_SOURCE_BYTE * in.available());
-      String markdown = new String(in.readAllBytes(), UTF_8);
-      Node document = Parser.builder().extensions(EXTENSIONS).build().parse(markdown);
+      String source = new String(in.readAllBytes(), UTF_8);
+      if (page.endsWith(".svg")) {
+        return Optional.of(source);
+      }
+      Node document = Parser.builder().extensions(EXTENSIONS).build().parse(source);
       document.accept(new SourceLinkRemover(Path.of(page)));
       String body = HtmlRenderer.builder().extensions(EXTENSIONS).build().render(document);
       return Optional.of(TEMPLATE.formatted(page, body));

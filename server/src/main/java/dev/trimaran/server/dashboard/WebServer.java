@@ -165,11 +165,8 @@ final class WebServer implements AutoCloseable {
     Route route = routes.get(method + " " + path);
     if (method.equals("OPTIONS")) {
       exchange.respond(204, "text/plain", new byte[0]);
-    } else if (method.equals("GET") && path.startsWith(Manual.PREFIX)) {
-      String page =
-          Manual.render(path.substring(Manual.PREFIX.length()))
-              .orElseThrow(() -> new RejectedRequestException(404, "the manual has no such page"));
-      exchange.stream("text/html; charset=utf-8").write(page.getBytes(UTF_8));
+    } else if (method.equals("GET") && (path + "/").startsWith(Manual.PREFIX)) {
+      serveManual(exchange, path);
     } else if (route == null) {
       serveFile(exchange, "/".equals(path) ? "/index.html" : path);
     } else {
@@ -272,6 +269,25 @@ final class WebServer implements AutoCloseable {
    */
   static String authorizationHeader(ServerConfig.Secret password) {
     return "Basic " + Base64.getEncoder().encodeToString((":" + password.value()).getBytes(UTF_8));
+  }
+
+  private static void serveManual(BlockingExchange exchange, String path)
+      throws IOException, RejectedRequestException {
+    if (!path.startsWith(Manual.PREFIX)) {
+      exchange.setHeader("Location", Manual.PREFIX);
+      exchange.respond(301, "text/plain", new byte[0]);
+      return;
+    }
+    String content =
+        Manual.render(path.substring(Manual.PREFIX.length()))
+            .orElseThrow(() -> new RejectedRequestException(404, "the manual has no such page"));
+    String type = "text/html";
+    if (path.endsWith(".svg")) {
+      type = "image/svg+xml";
+      exchange.setHeader(
+          "Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'");
+    }
+    exchange.stream(type + "; charset=utf-8").write(content.getBytes(UTF_8));
   }
 
   private static void serveFile(BlockingExchange exchange, String path)

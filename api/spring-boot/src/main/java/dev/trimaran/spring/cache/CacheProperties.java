@@ -51,8 +51,8 @@ record CacheProperties(
   /**
    * Settings for a near cache.
    *
-   * @param maxAge Maximum age of an entry.
-   * @param maxEntries Maximum number of entries. Defaults to 10000.
+   * @param maxAge Maximum age of an entry in the near cache. Enables the near cache.
+   * @param maxEntries Maximum number of entries in the near cache. Defaults to 10000.
    */
   record Near(@Nullable Duration maxAge, @Nullable Long maxEntries) {}
 
