@@ -75,7 +75,7 @@ final class OperatorsTest {
       assertThat(client.call("DEBUG", "SLEEP", "0.03").string()).isEqualTo("OK");
       assertThat(client.call("SLOWLOG", "GET").leaves()).contains("DEBUG", "SLEEP", "0.03");
       // On a busy machine, any other command can also exceed the threshold.
-      client.call("CONFIG", "SET", "latency-monitor-threshold", "0");
+      client.call("CONFIG", "SET", "latency-monitor-threshold", "3600000");
       int spikes = client.call("LATENCY", "HISTORY", "command").items().size();
       assertThat(spikes).isPositive();
       assertThat(client.call("LATENCY", "LATEST").leaves()).contains("command");
