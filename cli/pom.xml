@@ -17,6 +17,17 @@
     <test.jvms>2</test.jvms>
   </properties>
 
+  <dependencyManagement>
+    <dependencies>
+      <!-- A test's client would otherwise select another version, and the archive would depend on maven.test.skip. -->
+      <dependency>
+        <groupId>com.google.errorprone</groupId>
+        <artifactId>error_prone_annotations</artifactId>
+        <version>2.49.0</version>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
   <dependencies>
     <dependency>
       <groupId>dev.trimaran</groupId>
