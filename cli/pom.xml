@@ -19,7 +19,13 @@
 
   <dependencyManagement>
     <dependencies>
-      <!-- A test's client would otherwise select another version, and the archive would depend on maven.test.skip. -->
+      <!-- The tests' clients would otherwise change these jars, and the archive would depend on maven.test.skip. -->
+      <dependency>
+        <groupId>com.google.j2objc</groupId>
+        <artifactId>j2objc-annotations</artifactId>
+        <version>3.1</version>
+        <scope>test</scope>
+      </dependency>
       <dependency>
         <groupId>com.google.errorprone</groupId>
         <artifactId>error_prone_annotations</artifactId>
