@@ -6,6 +6,7 @@
   import Form from "./parts/Form.svelte";
   import Help from "./parts/Help.svelte";
   import HelpPanel from "./parts/HelpPanel.svelte";
+  import Leader from "./parts/Leader.svelte";
   import Message from "./parts/Message.svelte";
   import ReplayOffer from "./parts/ReplayOffer.svelte";
   import Cache from "./views/Cache.svelte";
@@ -90,7 +91,12 @@
   <span class="faint">{page.hello?.file ? "recorded trace" : `served by ${page.hello?.node ?? "…"}`}</span>
   <Help topic={page.view} label="Help" />
 </header>
-<ReplayOffer />
+<div class="bars">
+  {#if (isCluster || page.view === "raft") && page.groups.length && !page.hello?.file && !page.isReplaying}
+    <Leader kill={() => injectAtLeader("kill")} />
+  {/if}
+  <ReplayOffer />
+</div>
 <main>
   {#if page.caveat && !isCluster}<p id="caveat" class="callout warn wide">{page.caveat}</p>{/if}
   {#if page.needsPassword}
@@ -115,8 +121,8 @@
       {#if page.lagging.length}
         <p id="lagging" class="callout warn">This moment may still change. Waiting for the trace of {page.lagging.join(", ")} …</p>
       {/if}
-      <!-- The Cluster view shows this outcome next to its controls. -->
-      {#if !isCluster && (page.faultAction.isPending || page.faultAction.ageMs < TOAST_MS)}
+      <!-- The Cluster view shows this outcome below its nodes, where an error could be off the screen. -->
+      {#if (!isCluster || page.faultAction.outcome?.isError) && (page.faultAction.isPending || page.faultAction.ageMs < TOAST_MS)}
         <Message of={page.faultAction} />
       {/if}
     </div>
@@ -134,6 +140,8 @@
   nav a[aria-current] { border-color: var(--link); color: var(--link); }
   nav kbd { margin-left: 2px; border-color: var(--line); }
   header .badge { padding: 2px 10px; text-decoration: none; }
+  .bars { display: flex; flex-wrap: wrap; }
+  .bars:has(:global(aside)) { margin-bottom: -10px; }
   #caveat { margin: 0; }
   /* The dock is at the end of the page, so that a new notice moves no control from under the pointer. */
   .dock { position: sticky; z-index: 10; bottom: 12px; min-width: 0; pointer-events: none; }
@@ -142,6 +150,7 @@
 
   @media (max-width: 760px) {
     header { gap: 0 8px; font-size: 13px; padding: 8px 12px 0; }
+    .bars:has(:global(aside)) { margin-bottom: -6px; }
     h1 { flex: 1; }
     nav { flex-basis: 100%; order: 1; }
     nav a { flex: 1; padding: 10px 0; text-align: center; }

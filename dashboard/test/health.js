@@ -177,6 +177,74 @@ async function replacedFault(cluster, page) {
   await shows(page, 'button[data-node="n1"]', /killed/);
 }
 
+async function killButton(cluster, page) {
+  const { n1, n2, n3 } = cluster.nodes;
+  const button = page.getByRole("button", { name: "Kill the leader" });
+  await shows(page, "#verdict h2", /^The cluster is serving$/);
+  assert.equal(await button.count(), 1, "the Cluster view has no button that kills the leader");
+  for (const [width, height] of [[390, 844], [1366, 768]]) {
+    await page.setViewportSize({ width, height });
+    for (const view of ["2", "1"]) {
+      await page.keyboard.press(view);
+      const box = await button.boundingBox();
+      assert.ok(box.y + box.height < height && box.x + box.width < width, "the button is not on the first screen");
+    }
+  }
+
+  for (const node of [n1, n2, n3]) Object.assign(node.state, { role: node === n2 ? "leader" : "follower", term: 3, leader: "n2" });
+  await shows(page, "#leader", /Key-value store: n2 leads/);
+  assert.deepEqual(await page.$$eval(".member.leader", (all) => all.map((each) => each.dataset.node)), ["n2"]);
+  n1.answers.fault = { error: "n2 is not running" };
+  const [request] = await Promise.all([page.waitForRequest(/api\/fault/), button.click()]);
+  assert.deepEqual(request.postDataJSON(), { fault: "kill", node: "n2", to: "", seconds: "" });
+  await shows(page, ".dock", /Error: n2 is not running/);
+
+  await page.keyboard.press("ArrowLeft");
+  assert.ok(await button.isDisabled(), "the leader of a past moment can be killed");
+  await page.keyboard.press("l");
+  cluster.chaos = false;
+  await page.reload();
+  await shows(page, "#leader", /n2 leads/);
+  assert.equal(await button.count(), 0, "the button is offered although faults are disabled");
+}
+
+/** Returns the texts in the charts that another text or a marker overlaps, or that an outage's line crosses. */
+function overlaps() {
+  const boxes = [];
+  const walker = document.createTreeWalker(document.querySelector("#load .lanes"), NodeFilter.SHOW_TEXT);
+  while (walker.nextNode()) {
+    const range = new Range();
+    range.selectNode(walker.currentNode);
+    const title = walker.currentNode.parentElement.closest("b");
+    const isOpaque = title && getComputedStyle(title).backgroundColor !== "rgba(0, 0, 0, 0)";
+    if (range.toString().trim()) boxes.push({ text: range.toString(), box: range.getBoundingClientRect(), isOpaque });
+  }
+  const meet = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1;
+  const meets = (box, selector) => [...document.querySelectorAll(selector)].some((each) => meet(box, each.getBoundingClientRect()));
+  return boxes
+    .filter(
+      ({ box, isOpaque }) =>
+        boxes.some((other) => other.box !== box && meet(box, other.box)) || meets(box, ".clipped") || (!isOpaque && meets(box, ".outage")),
+    )
+    .map(({ text }) => text);
+}
+
+async function quickFailovers(cluster, page) {
+  const now = Math.floor(Date.now() / 1000);
+  const ages = [108, 104, 60, 12, 9, 6];
+  const usual = cluster.nodes.n1.load();
+  const burst = { requests: 900, errors: 0, timed: 900, latency: { 1500000: 900 } };
+  cluster.nodes.n1.load = (second) => (ages.includes(now - second) ? { kv: burst, cache: burst, events: burst } : usual);
+  cluster.local.faults = ages.map((age, i) => ({ atMs: 1000 * (now - age), fault: "kill", node: `n${1 + (i % 3)}`, to: "", seconds: 2 }));
+  await page.reload();
+  await shows(page, "#load", /killed[^]*peak/);
+  for (const width of [1366, 390]) {
+    await page.setViewportSize({ width, height: 800 });
+    await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
+    assert.deepEqual(await page.evaluate(overlaps), [], `labels overlap at a width of ${width}`);
+  }
+}
+
 async function help(cluster, page) {
   await page.press("#faults a[aria-haspopup]", "Enter");
   await shows(page, "dialog", /Pause freezes a node/);
@@ -191,6 +259,8 @@ export const healthStories = Object.entries({
   "an outage lasts until the node is back, and the views fit a phone": outagesAndLayout,
   "a fault does not last until the next start of the cluster": faultsBeforeARestart,
   "a fault replaces the node's previous fault": replacedFault,
+  "the leader is marked, and a button kills it if faults are enabled": killButton,
+  "no labels overlap after several quick failovers": quickFailovers,
   "lost writes, the help panel, and faults of nodes and links": async (cluster, page) => {
     for (const story of [lostWrites, help, faults]) await story(cluster, page);
   },

@@ -204,8 +204,8 @@
   i { position: absolute; top: 0; bottom: 0; pointer-events: none; }
   .outage { border-left: 1px solid var(--alarm); background: color-mix(in srgb, var(--alarm) 9%, transparent); }
   .cursor { border-left: 1px solid var(--link); }
-  .election { position: absolute; top: -2px; width: 24px; height: 24px; translate: -50%; }
-  .election::before { content: ""; position: absolute; inset: 7.5px; background: var(--link); rotate: 45deg; }
+  .election { position: absolute; top: -4px; width: 24px; height: 24px; translate: -50%; }
+  .election::before { content: ""; position: absolute; inset: 7.5px; background: var(--link); rotate: 45deg; outline: 1px solid var(--card); }
   .election:hover::before { scale: 1.3; }
   .nothing { position: absolute; inset: 36px 0 auto; color: var(--faint); font-size: 12px; text-align: center; }
   details { margin-top: 8px; font-size: 13px; }

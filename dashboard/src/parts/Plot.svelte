@@ -47,7 +47,7 @@
     return ceiling(sorted.length ? Math.min(sorted.at(-1)!, limit) : 0);
   });
 
-  /** The points above the scale. Each is marked, and the highest is labeled with its value. */
+  /** The points above the scale. Each is marked, and the value of the highest follows the title. */
   const clipped = $derived(series.flatMap(({ points }) => points.filter(([, value = 0]) => value > max)));
   const peak = $derived(clipped.toSorted((a, b) => b[1]! - a[1]!)[0]);
 
@@ -75,7 +75,7 @@
 </script>
 
 <div class="plot" style:height="{height}px" aria-hidden="true">
-  {#if title}<b>{title}</b>{/if}
+  {#if title}<b>{title} {#if peak}<small>peak {measure(peak[1]!)}{unit}</small>{/if}</b>{/if}
   <svg viewBox="0 0 1000 100" preserveAspectRatio="none">
     {#each series as each, i (i)}
       {@const all = parts(each)}
@@ -89,7 +89,6 @@
   </svg>
   {#each gaps as [from, to], i (i)}<i class="gap" style:left="{100 * from}%" style:width="{100 * (to - from)}%"></i>{/each}
   {#each clipped as [x], i (i)}<i class="clipped" style:left="{100 * x}%"></i>{/each}
-  {#if peak}<small class:before={peak[0] > 0.7} style:left="max({100 * peak[0]}%, {title ? 84 : 0}px)">peak {measure(peak[1]!)}{unit}</small>{/if}
   {#if values.length}<span class="top">{measure(max)}{unit}</span><span class="zero">0</span>{/if}
 </div>
 
@@ -103,10 +102,9 @@
   span { font-size: 11px; line-height: 1.2; white-space: nowrap; }
   .top { top: -5px; }
   .zero { bottom: -5px; }
-  b { top: -17px; font-size: 11px; font-weight: 600; line-height: 13px; }
-  b, i, small { position: absolute; }
+  b { top: -16px; padding-right: 4px; background: var(--card); font-size: 11px; font-weight: 600; line-height: 13px; }
+  b, i { position: absolute; }
   .gap { bottom: -4px; border-top: 2px dotted var(--warn); }
-  .clipped { top: -10px; border: 4px solid transparent; border-bottom: 6px solid var(--faint); translate: -50%; }
-  small { top: -16px; padding: 0 12px; color: var(--faint); font-size: 10px; line-height: 12px; white-space: nowrap; }
-  .before { translate: -100%; }
+  .clipped { top: -2px; border: 4px solid transparent; border-top: 0; border-bottom: 6px solid var(--faint); translate: -50%; }
+  small { margin-left: 4px; color: var(--faint); font-size: inherit; font-weight: normal; }
 </style>

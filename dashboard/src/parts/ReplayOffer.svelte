@@ -65,12 +65,14 @@
 
 <style>
   .bar { display: flex; gap: 8px; align-items: center; height: 36px; padding: 0 max(24px, 50vw - 716px); }
-  .bar { margin-bottom: -10px; background: var(--link-soft); font-size: 13px; white-space: nowrap; }
+  .bar { background: var(--link-soft); font-size: 13px; white-space: nowrap; }
+  .bar { flex: 1 1 480px; min-width: 0; }
+  .bar:not(:first-child) { padding-left: 24px; }
   .idle { background: none; }
   p { margin: 0 8px 0 0; overflow: hidden; text-overflow: ellipsis; }
 
   @media (max-width: 600px) {
-    .bar { gap: 6px; margin-bottom: -6px; padding: 0 10px; }
+    .bar, .bar:not(:first-child) { gap: 6px; padding: 0 10px; }
     p { display: none; }
   }
 </style>

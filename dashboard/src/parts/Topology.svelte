@@ -115,6 +115,7 @@
       {@const leads = leaders.filter((each) => each.node === node && tone === "ok").map(({ word }) => word)}
       <button
         class="member {page.hue(node)}"
+        class:leader={tone === "ok" && page.present(page.group).leader?.node === node}
         class:failed={tone === "alarm"}
         data-node={node}
         disabled={!canInject}
@@ -125,7 +126,7 @@
       >
         <strong><span class="dot"></span>{node}</strong>
         <span class="badge {tone}">{text}</span>
-        {#if leads.length}<small>leader of {#each leads as word (word)}<br />{word}{/each}</small>{/if}
+        {#if leads.length}<small><b>Leader of</b>{#each leads as word (word)}<br />{word}{/each}</small>{/if}
       </button>
     {:else}
       <p class="empty loading">Waiting for the nodes to report …</p>
@@ -207,7 +208,10 @@
   .crowded .member { width: 102px; min-height: 70px; }
   .member.failed { border: 1px dashed var(--alarm); box-shadow: none; }
   .member strong { font-size: 16px; line-height: 1.2; }
-  .member small { color: var(--faint); font-size: 11px; font-weight: normal; line-height: 1.15; }
+  .member small { font-size: 11px; font-weight: normal; line-height: 1.15; }
+  .member b { font-size: 13px; }
+  .member.leader { border-color: var(--hue); background: var(--hue); color: var(--on-hue); }
+  .leader .dot { display: none; }
   .joint { min-width: 28px; min-height: 28px; padding: 0; border-radius: 14px; color: var(--link); font-size: 13px; }
   .joint.labelled { padding: 0 8px; border-color: var(--tone); background: var(--tone-soft); color: var(--tone); }
   .joint.labelled { width: max-content; max-width: 96px; font-size: 12px; font-weight: 600; line-height: 1.2; }
