@@ -1,6 +1,7 @@
 // Uses the dashboard as a person does, against scripted nodes and the cluster of `trimaran demo`.
 // Times are printed, and not judged. Run it by .ci/check-dashboard; the demo runs only with `--long`.
 import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
@@ -118,7 +119,7 @@ async function openWithLongFaults(url) {
 async function killServingLeader(page, leader) {
   await row(page, "Key-value store", ([node, role]) => node === leader && role === "leader");
   await shows(page, "#verdict h2", "The cluster is serving");
-  await page.keyboard.press("k");
+  await page.click('button:has-text("Kill the leader")');
   await Promise.all([
     shows(page, "#faults .outcome", `kill ${leader}`),
     shows(page, ".gone", `${leader}, which served this page, is unreachable. Switched to`),
@@ -150,6 +151,17 @@ async function live() {
   const [, directory] = await demo.said(/--dir (\S+)/);
   await check("ps finds the demo without --dir", () => trimaran("ps").said(/n3 +running/));
   const urlOf = (node) => `http://127.0.0.1:${Number(new URL(first).port) + 10 * (node[1] - 1)}/`;
+  await check("the demo names the other nodes' dashboards", async () => {
+    const [summary] = await demo.said(/Dashboard[^]*etcd API/);
+    assert.deepEqual(summary.match(/http:[\d/.:]+/g).map((url) => `${url}/`), ["n1", "n2", "n3"].map(urlOf));
+  });
+  await check("up names the demo that holds its ports", () => {
+    const words = ["up", "--port-base", process.env.PORT_BASE, "--dir", `${scratch}/up`];
+    const { status, stderr } = spawnSync(process.env.TRIMARAN, words, { encoding: "utf8" });
+    rmSync(`${scratch}/up`, { recursive: true, force: true });
+    assert.equal(status, 1);
+    assert.match(stderr, /trimaran demo is running on this port\s+next: stop the demo \(press q in its terminal\), or .*--port-base/);
+  });
   let page = await open(first);
   await check("the page shows a leader", () => leaderIn(page, "Key-value store"));
   await check("keys and cache, with text that looks like markup", () => demoKeysAndCache(page));

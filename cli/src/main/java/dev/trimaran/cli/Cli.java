@@ -101,7 +101,7 @@ final class Cli {
       }
       TrimaranException error =
           failure instanceof TrimaranException known
-              ? TlsOptions.explain(known, failed.getCommandSpec())
+              ? TlsOptions.explain(RunningDemos.explain(known), failed.getCommandSpec())
               : unexpected(failure);
       output.error(error);
       return ExitCode.of(error).number();

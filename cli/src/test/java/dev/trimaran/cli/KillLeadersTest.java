@@ -34,6 +34,7 @@ class KillLeadersTest {
   @Test
   void eachSystemSurvivesTheLossOfItsLeader() throws IOException {
     cluster.create("up");
+    assertThat(cluster.run("up")).containsPattern("if n1 is down: http://\\S+ or http://");
     Set<Store> remaining = EnumSet.allOf(Store.class);
     while (true) {
       write();

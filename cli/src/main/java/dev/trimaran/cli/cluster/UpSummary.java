@@ -87,6 +87,9 @@ record UpSummary(
         ready.hasDashboard()
             ? cluster.dashboard()
             : "none: " + layout.dashboard(members.getFirst()) + " is in use");
+    if (ready.hasDashboard()) {
+      OtherDashboards.hint(cluster).ifPresent(hint -> out.printf("            %s%n", hint));
+    }
     out.printf("  etcd API  %s%n", endpoints);
     Member first = members.getFirst();
     if (layout.hasRing()) {

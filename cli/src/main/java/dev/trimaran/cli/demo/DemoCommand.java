@@ -16,6 +16,7 @@ import dev.trimaran.admin.local.layout.Layout;
 import dev.trimaran.admin.model.ProgressListener;
 import dev.trimaran.base.file.Platform;
 import dev.trimaran.base.hosting.Launcher;
+import dev.trimaran.cli.cluster.OtherDashboards;
 import dev.trimaran.cli.model.ExitCode;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.Output;
@@ -218,6 +219,8 @@ public final class DemoCommand implements Callable<Integer> {
 
     printLine(String.format(Locale.ROOT, "✓ 3 nodes up in %.1f s    leader %s", seconds, leader));
     printLine("  Dashboard  " + new ClusterDirectory(cluster).dashboard());
+    OtherDashboards.hint(new ClusterDirectory(cluster))
+        .ifPresent(hint -> printLine("             " + hint));
     printLine(
         "  etcd API   %s    Redis %s    KurrentDB %s"
             .formatted(first.client(), first.cache(), first.events()));

@@ -6,11 +6,14 @@ import dev.trimaran.admin.local.layout.ClusterDirectory;
 import dev.trimaran.admin.local.layout.NodeProcess;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.client.config.Service;
+import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.ParseResult;
 
@@ -22,6 +25,8 @@ import picocli.CommandLine.ParseResult;
 public final class RunningDemos {
 
   static final String DIRECTORY_PREFIX = "trimaran-demo-";
+
+  private static final Pattern TAKEN_PORT = Pattern.compile("^port (\\d+) .* cannot be opened: ");
 
   private final ClusterDirectory local = new ClusterDirectory(ClusterDirectory.DEFAULT_PATH);
   private final ParseResult command;
@@ -64,6 +69,30 @@ public final class RunningDemos {
     }
   }
 
+  /** If the failure is about a port of a running demo, returns a copy that names the demo. */
+  public static TrimaranException explain(TrimaranException failure) {
+    Matcher port = TAKEN_PORT.matcher(failure.message());
+    if (!failure.code().equals("PORT_TAKEN")
+        || !port.find()
+        || findAll().stream().noneMatch(demo -> usesPort(demo, port.group(1)))) {
+      return failure;
+    }
+    return failure
+        .withMessage(port.group() + "trimaran demo is running on this port")
+        .withHint(
+            failure
+                .hint()
+                .replace("the program that uses the port", "the demo (press q in its terminal)"));
+  }
+
+  private static boolean usesPort(ClusterDirectory demo, String port) {
+    return demo.layout().stream()
+        .flatMap(layout -> layout.members().stream())
+        .filter(demo::isRunning)
+        .flatMap(member -> member.addresses().values().stream())
+        .anyMatch(address -> address.endsWith(":" + port));
+  }
+
   private void useIfUnique(List<ClusterDirectory> demos) {
     if (demos.size() == 1) {
       command.commandSpec().findOption("--dir").setValue(demos.getFirst().path());
@@ -97,19 +126,24 @@ public final class RunningDemos {
 
   /** Returns the user's running demos, or none if the default cluster takes precedence. */
   private List<ClusterDirectory> find() {
+    try {
+      return isLocalClusterStarted() ? List.of() : findAll();
+    } catch (RuntimeException ignored) {
+      return List.of(); // The subcommand reports any problem with the default directory.
+    }
+  }
+
+  private static List<ClusterDirectory> findAll() {
     Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
     List<ClusterDirectory> demos = new ArrayList<>();
     try (var paths = Files.newDirectoryStream(temporary, DIRECTORY_PREFIX + "*")) {
-      if (isLocalClusterStarted()) {
-        return List.of();
-      }
       for (Path path : paths) {
         if (isOwnRunningDemo(path)) {
           demos.add(new ClusterDirectory(path));
         }
       }
     } catch (IOException | RuntimeException ignored) {
-      return List.of(); // The subcommand reports any problem with the default directory.
+      return List.of(); // A demo cannot run without a readable temporary directory.
     }
     return demos;
   }
