@@ -160,7 +160,7 @@ async function live() {
     const { status, stderr } = spawnSync(process.env.TRIMARAN, words, { encoding: "utf8" });
     rmSync(`${scratch}/up`, { recursive: true, force: true });
     assert.equal(status, 1);
-    assert.match(stderr, /trimaran demo is running on this port\s+next: stop the demo \(press q in its terminal\), or .*--port-base/);
+    assert.match(stderr, /next: trimaran demo is running, .* press q in its terminal.*--port-base/);
   });
   let page = await open(first);
   await check("the page shows a leader", () => leaderIn(page, "Key-value store"));

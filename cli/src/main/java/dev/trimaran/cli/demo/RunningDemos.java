@@ -12,8 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.ParseResult;
 
@@ -25,8 +23,6 @@ import picocli.CommandLine.ParseResult;
 public final class RunningDemos {
 
   static final String DIRECTORY_PREFIX = "trimaran-demo-";
-
-  private static final Pattern TAKEN_PORT = Pattern.compile("^port (\\d+) .* cannot be opened: ");
 
   private final ClusterDirectory local = new ClusterDirectory(ClusterDirectory.DEFAULT_PATH);
   private final ParseResult command;
@@ -69,28 +65,14 @@ public final class RunningDemos {
     }
   }
 
-  /** If the failure is about a port of a running demo, returns a copy that names the demo. */
+  /** If a port is taken while a demo runs, returns a copy of the failure that names the demo. */
   public static TrimaranException explain(TrimaranException failure) {
-    Matcher port = TAKEN_PORT.matcher(failure.message());
-    if (!failure.code().equals("PORT_TAKEN")
-        || !port.find()
-        || findAll().stream().noneMatch(demo -> usesPort(demo, port.group(1)))) {
+    if (!failure.code().equals("PORT_TAKEN") || findAll().isEmpty()) {
       return failure;
     }
-    return failure
-        .withMessage(port.group() + "trimaran demo is running on this port")
-        .withHint(
-            failure
-                .hint()
-                .replace("the program that uses the port", "the demo (press q in its terminal)"));
-  }
-
-  private static boolean usesPort(ClusterDirectory demo, String port) {
-    return demo.layout().stream()
-        .flatMap(layout -> layout.members().stream())
-        .filter(demo::isRunning)
-        .flatMap(member -> member.addresses().values().stream())
-        .anyMatch(address -> address.endsWith(":" + port));
+    return failure.withHint(
+        "trimaran demo is running, and may be using the port: press q in its terminal. Otherwise, "
+            + failure.hint());
   }
 
   private void useIfUnique(List<ClusterDirectory> demos) {
