@@ -189,6 +189,24 @@ class ProjectTest {
   }
 
   @Test
+  void sourcesMayUseTheAnnotationsThatThePomOffers() throws IOException {
+    write("lab/A.java", "package lab; class A { @org.jspecify.annotations.Nullable Object o; }");
+    Compilation.compile(scratch, scratch.resolve("out"), List.of("lab.A")).close();
+    // Any further library must also be added to Libraries.
+    String pom = Files.readString(handout.resolve("pom.xml"));
+    assertThat(matches("(?<=<groupId>)[^<]+", pom))
+        .containsExactly("lab", "dev.trimaran", "org.jspecify", "org.junit.jupiter");
+  }
+
+  @Test
+  void aClassMayBeDeclaredInAFileWithAnotherName() throws IOException {
+    write("lab/A.java", "package lab; class A { Ballot ballot; }");
+    write("lab/Helpers.java", "package lab; record Ballot() {}");
+    Compilation.compile(scratch, scratch.resolve("out"), List.of("lab.A")).close();
+    assertThat(scratch.resolve("out/lab/Ballot.class")).exists();
+  }
+
+  @Test
   void sourcesCompileInTheEncodingsThatEditorsWrite() throws IOException {
     write("lab/A.java", "\uFEFFpackage lab; class A { B b; C c; D d; }");
     write("lab/B.java", "\uFEFFpackage lab; class B {}");

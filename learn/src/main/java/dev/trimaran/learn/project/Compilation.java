@@ -3,6 +3,7 @@ package dev.trimaran.learn.project;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.io.Writer;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -46,7 +47,10 @@ public final class Compilation {
     }
     deleteClassFiles(output);
     var messages = new StringWriter();
-    if (!Javac.run(arguments, sources, files, messages)) {
+    // The compiler looks for a class only in the file of that name. Maven compiles all files, so it
+    // also finds a class that is declared in another file.
+    if (!Javac.run(arguments, sources, files, messages)
+        && !Javac.run(arguments, sources, filesEndingWith(".java", sources), Writer.nullWriter())) {
       throw new LearnException("your code does not compile\n" + explained(messages.toString()));
     }
     return new URLClassLoader(
@@ -75,10 +79,16 @@ public final class Compilation {
 
   private static void deleteClassFiles(Path directory) throws IOException {
     Files.createDirectories(directory);
+    for (Path file : filesEndingWith(".class", directory)) {
+      Files.delete(file);
+    }
+  }
+
+  private static List<Path> filesEndingWith(String suffix, Path directory) throws IOException {
     try (Stream<Path> files = Files.walk(directory)) {
-      for (Path file : files.filter(file -> file.toString().endsWith(".class")).toList()) {
-        Files.delete(file);
-      }
+      return files
+          .filter(file -> file.toString().endsWith(suffix) && Files.isRegularFile(file))
+          .toList();
     }
   }
 }

@@ -21,10 +21,14 @@ import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassVisitor;
 import org.slf4j.LoggerFactory;
 
-/** The Trimaran libraries that are needed to compile and grade an exercise. */
+/**
+ * The libraries that are needed to compile and grade an exercise. They must include every library
+ * that the lab's {@code pom.xml} offers to the learner's classes.
+ */
 final class Libraries {
 
   /** One class from each library, used to locate that library on the class path. */
@@ -38,7 +42,8 @@ final class Libraries {
           Shrinker.class,
           Checker.class,
           ClassVisitor.class,
-          LoggerFactory.class);
+          LoggerFactory.class,
+          Nullable.class);
 
   private Libraries() {}
 
