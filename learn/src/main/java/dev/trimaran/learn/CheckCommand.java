@@ -98,7 +98,11 @@ final class CheckCommand extends ProjectSubcommand {
         }
         case Verdict.Failed failed -> {
           print(row("FAIL", step));
-          explain(project, week, step, failed);
+          explain(
+              project,
+              week,
+              step,
+              onlyStep == null ? failed : Lab.outOfOrder(week, step, solution, failed));
           saveProgress(project, week, Math.max(0, i - earlier));
           return 1;
         }

@@ -1,10 +1,13 @@
 package dev.trimaran.learn;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import dev.trimaran.learn.grader.Grader;
 import dev.trimaran.learn.grader.Step;
 import dev.trimaran.learn.grader.Verdict;
+import dev.trimaran.learn.grader.Week;
 import dev.trimaran.learn.project.Compilation;
 import dev.trimaran.learn.solutions.MyRaft;
 import dev.trimaran.learn.week.Course;
@@ -29,11 +32,14 @@ class DiagnosisTest {
 
   @TempDir Path scratch;
 
-  private Verdict grade(Step step, String name, String source) throws Exception {
+  private URLClassLoader compile(String name, String source) throws IOException {
     Files.createDirectories(scratch.resolve("lab"));
     Files.writeString(scratch.resolve("lab/" + name + ".java"), source);
-    try (URLClassLoader loader =
-        Compilation.compile(scratch, scratch.resolve("classes"), List.of("lab." + name))) {
+    return Compilation.compile(scratch, scratch.resolve("classes"), List.of("lab." + name));
+  }
+
+  private Verdict grade(Step step, String name, String source) throws Exception {
+    try (URLClassLoader loader = compile(name, source)) {
       return Grader.grade(step, loader.loadClass("lab." + name), OptionalLong.empty());
     }
   }
@@ -62,13 +68,91 @@ class DiagnosisTest {
     assertThat(report(grade(Lab.step(Course.week(4), step), "MyRaft", source))).contains(expected);
   }
 
+  /** Each of these solutions fails a check that was written with another mistake in mind. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          1 | split-vote | node.self()); resetTimer(); | node.self()); | without starting another election
+          1 | count | votes.add(voter); | if (!votes.add(voter)) role = Role.FOLLOWER; | left its election
+          1 | heartbeat | CANDIDATE; leader = null; | CANDIDATE; leader = node.self(); | has not won
+          1 | heartbeat | node.electionTicks() + ...; | 1 + node.random(4)); | fewer than electionTicks()
+          1 | heartbeat | (role == Role.LEADER) { return; | (leader != null) { return; | is not a candidate
+          2 | remember | free && upToDate | free && term != 3 | rejected a candidate
+          3 | commit | advanceCommit(); if ( | if (match == 0) advanceCommit(); if ( | arrived out of order
+          5 | virtual | equals(name) | equals(name) ^ token.position() == 30 | next remaining virtual node
+          7 | merge | put(rumour.member(), rumour); | size(); | the belief is not that rumour
+          8 | repair | write(node, key, newest); | write(node, key, newest); put(key, newest); | more writes
+          9 | expect | Conflict(revision) | Conflict(expected) | The Conflict does not have
+          12 | catch-up | page.isEmpty() | page.size() < 3 | did not reach the last event
+          """)
+  void theDiagnosisClaimsOnlyWhatTheCheckObserved(
+      int number, String step, String text, String replacement, String observed) throws Exception {
+    Week week = Course.week(number);
+    String source = Variant.edited(Variant.solution(number, "lab"), text, replacement);
+    assertThat(report(grade(Lab.step(week, step), week.exercise(), source)).lines())
+        .filteredOn(line -> line.startsWith("Mistake: "))
+        .singleElement(STRING)
+        .contains(observed);
+  }
+
+  @Test
+  void thereIsNoDiagnosisWhileAnEarlierStepFails() throws IOException {
+    var text = new StringWriter();
+    var out = new PrintWriter(text);
+    assertThat(Main.run(out, out, "init", "1", scratch.toString())).isZero();
+    // The skeleton never becomes a candidate, which the step "count" takes for granted.
+    assertThat(Main.run(out, out, "check", "--dir", scratch.toString(), "--step", "count")).isOne();
+    assertThat(text.toString()).contains("step stand fails too").doesNotContain("Mistake:");
+  }
+
+  @Test
+  void comparingNodeIdsByIdentityFailsInWeekOne() throws Exception {
+    String source = Variant.edited(Variant.solution(1, "lab"), ".equals(from)", " == from");
+    assertThat(report(grade(Lab.step(Course.week(1), "vote"), "MyRaft", source)))
+        .contains("rejected a repeated request");
+  }
+
+  @Test
+  void theTraceShowsAVoteThatWasNotSaved() throws Exception {
+    String source =
+        Variant.edited(Variant.solution(1, "lab"), "votedFor.equals(from)", "true")
+            .replaceAll("node\\.save\\(.*", "");
+    assertThat(report(grade(Lab.step(Course.week(1), "split-vote"), "MyRaft", source)))
+        .contains("=> candidate, term 1, voted n3")
+        .endsWith("VoteReply(term 1, yes)  => candidate, term 1, voted n1");
+  }
+
+  @Test
+  void junitRunsTheSelectedSeedExactlyOnce() throws Exception {
+    String source =
+        Variant.edited(
+            Variant.solution(9, "lab"),
+            "this.journal = journal;",
+            """
+            System.setProperty("lab.runs", System.getProperty("lab.runs", "") + "x");
+            this.journal = java.util.Objects.requireNonNull(null);
+            """);
+    System.setProperty("lab.seed", "17");
+    try (URLClassLoader loader = compile("MyStore", source)) {
+      Class<?> solution = loader.loadClass("lab.MyStore");
+      assertThatThrownBy(() -> Lab.check(9, "power-failures", solution))
+          .hasMessageContainingAll("Seed 17: ", "-Dlab.seed=17");
+      assertThat(System.getProperty("lab.runs")).isEqualTo("x");
+    } finally {
+      System.clearProperty("lab.seed");
+      System.clearProperty("lab.runs");
+    }
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       textBlock =
           """
           own.add(1); return own.subList(0, 1);                    | live view
-          own.add(1); for (int i : own) own.add(i); return own;    | while it was iterating
+          own.add(1); for (int i : own) own.add(i); return own;    | while your code was iterating
           return null;                                             | could not use a value
           SHARED.add(1); return null;                              | static field Source.SHARED
           SHARED.add(1); return List.of(1);                        | passes

@@ -17,17 +17,27 @@ import java.util.function.Function;
  */
 public final class Attempt {
 
+  /** How a step with random runs treats its seeds. */
+  enum Mode {
+    /** Records only a failing run, after shortening it. */
+    GRADE,
+    /** Also records the first seed if all seeds pass. */
+    RECORD,
+    /** Runs and records the first seed exactly once, without shortening it. */
+    ONCE
+  }
+
   private final Class<?> solution;
   private final OptionalLong onlySeed;
-  private final boolean showsPassingRun;
+  private final Mode mode;
   private final Story story = Story.recording();
   private final AtomicLong progress = new AtomicLong();
   private volatile OptionalLong seed = OptionalLong.empty();
   private volatile String note = "";
   private volatile boolean recording = true;
 
-  Attempt(Class<?> solution, OptionalLong onlySeed, boolean showsPassingRun) {
-    this.showsPassingRun = showsPassingRun;
+  Attempt(Class<?> solution, OptionalLong onlySeed, Mode mode) {
+    this.mode = mode;
     this.solution = solution;
     this.onlySeed = onlySeed;
   }
@@ -87,9 +97,8 @@ public final class Attempt {
     return note;
   }
 
-  /** Returns whether a step with random runs must record one run even if all of them pass. */
-  boolean showsPassingRun() {
-    return showsPassingRun;
+  Mode mode() {
+    return mode;
   }
 
   OptionalLong onlySeed() {

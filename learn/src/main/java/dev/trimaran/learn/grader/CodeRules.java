@@ -54,7 +54,7 @@ final class CodeRules {
 
   static final Rule SHARED_STATE =
       DETERMINISM.when(
-          "Your class keeps changing state in a static field, which all of its instances share.",
+          "The contents of a static field changed. All instances of your class share that field.",
           "The grader runs many instances of your class in one process. What happens when two"
               + " of them change the same object?",
           "Remove the keyword static from the field. A final field cannot be reassigned, but"
@@ -62,15 +62,14 @@ final class CodeRules {
 
   static final Rule REJECTED_CALL =
       NO_EXCEPTION.when(
-          "Your code called a method of the course with an argument, or at a time, that the"
-              + " method does not allow.",
+          "A method of the course threw an exception when your code called it.",
           "Which arguments did you pass, and where did they come from?",
           "Read the Javadoc of the method that rejected the call. Check its precondition before"
               + " you call it.");
 
   static final Rule CHANGED_WHILE_ITERATING =
       NO_EXCEPTION.when(
-          "Your code changed a collection while it was iterating over that collection.",
+          "A collection changed while your code was iterating over it or using a view of it.",
           "Which statement inside the loop, or in a method that the loop calls, adds or removes elements?",
           "Iterate over a copy, such as List.copyOf(collection), or use removeIf().");
 
@@ -83,7 +82,8 @@ final class CodeRules {
 
   static final Rule UNUSABLE_RESULT =
       NO_EXCEPTION.when(
-          "The grader could not use a value that your code returned or passed on.",
+          "An exception was thrown outside your code. Usually, the grader could not use a value that"
+              + " your code returned or passed on.",
           "Can one of your methods return null, an empty result or a value outside the documented range?",
           "Compare the results of the methods that this step tests with the Javadoc of the interface.");
 

@@ -15,7 +15,8 @@ import java.util.concurrent.FutureTask;
 /**
  * Runs a test step on its own thread, under a watchdog that detects endless loops. Java cannot stop
  * a thread that is in an endless loop. The step's thread is therefore a daemon thread, and the
- * process should exit soon after the watchdog has reported a loop.
+ * process should exit soon after the watchdog has reported a loop. The watchdog is off under a
+ * debugger, where any call can take minutes.
  */
 public final class Grader {
 
@@ -46,7 +47,21 @@ public final class Grader {
    * @param onlySeed a single seed to run instead of the step's own seeds
    */
   public static Verdict grade(Step step, Class<?> solution, OptionalLong onlySeed) {
-    return grade(step, solution, new Attempt(solution, onlySeed, false));
+    return grade(step, solution, new Attempt(solution, onlySeed, Attempt.Mode.GRADE));
+  }
+
+  /**
+   * Grades a step with one run of one seed. {@link #grade} repeats a failing seed hundreds of times
+   * to shorten it, and a breakpoint would stop in each of those runs.
+   */
+  public static Verdict gradeOnce(Step step, Class<?> solution, long seed) {
+    return grade(step, solution, new Attempt(solution, OptionalLong.of(seed), Attempt.Mode.ONCE));
+  }
+
+  /** Returns whether this JVM was started for a debugger. */
+  public static boolean isDebugged() {
+    return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+        .anyMatch(flag -> flag.startsWith("-agentlib:jdwp") || flag.startsWith("-Xrunjdwp"));
   }
 
   /** A verdict together with the recorded run, which is also available if the step passed. */
@@ -57,7 +72,7 @@ public final class Grader {
    * random runs records its first seed, and a step with several cases records its last case.
    */
   public static Recording record(Step step, Class<?> solution, OptionalLong onlySeed) {
-    var attempt = new Attempt(solution, onlySeed, true);
+    var attempt = new Attempt(solution, onlySeed, Attempt.Mode.RECORD);
     Verdict verdict = grade(step, solution, attempt);
     return new Recording(
         verdict, verdict instanceof Verdict.Failed failed ? failed.story() : attempt.story());
@@ -123,7 +138,7 @@ public final class Grader {
           since = used;
         }
         waiting = thread.getState() == Thread.State.RUNNABLE ? 0 : waiting + 1;
-        if (used - since > TIMEOUT.toNanos() || waiting > MAX_BLOCKED_POLLS) {
+        if ((used - since > TIMEOUT.toNanos() || waiting > MAX_BLOCKED_POLLS) && !isDebugged()) {
           String detail = "a call does not return" + attempt.place(thread.getStackTrace());
           return failed(attempt, new Violation(CodeRules.ENDS, detail), Story.silent());
         }

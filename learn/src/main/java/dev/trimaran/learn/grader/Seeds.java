@@ -35,7 +35,7 @@ public final class Seeds {
       Attempt attempt, int count, Function<Randomness, List<A>> planner, PlanRunner<A> play) {
     long first = attempt.onlySeed().orElse(1);
     int seeds = attempt.onlySeed().isPresent() ? 1 : count;
-    for (int i = 0; i < seeds; i++) {
+    for (int i = 0; i < seeds && attempt.mode() != Attempt.Mode.ONCE; i++) {
       long seed = first + i;
       List<A> plan = planner.apply(new SeededRandomness(seed));
       Function<List<A>, Optional<Rule>> trial = part -> violatedRule(attempt, seed, part, play);
@@ -50,7 +50,7 @@ public final class Seeds {
             "this seed violated " + rule.get().name() + ", but passed when it was replayed");
       }
     }
-    if (attempt.showsPassingRun()) {
+    if (attempt.mode() != Attempt.Mode.GRADE) {
       attempt.startRun(first, true);
       play.play(first, planner.apply(new SeededRandomness(first)), attempt.story());
     }

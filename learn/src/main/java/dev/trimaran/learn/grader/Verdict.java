@@ -28,6 +28,11 @@ public sealed interface Verdict {
      */
     public static final int MAX_SHORT_TRACE_LINES = 15;
 
+    /** Returns this failure with another rule, and with {@code remark} appended to its detail. */
+    public Failed with(Rule other, String remark) {
+      return new Failed(other, detail + remark, story, seed);
+    }
+
     /** Returns the lines that describe the rule, the violation and the trace. */
     public List<String> explain(boolean wholeTrace) {
       List<String> text = new ArrayList<>();

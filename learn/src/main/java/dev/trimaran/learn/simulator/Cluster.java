@@ -229,7 +229,8 @@ public final class Cluster {
 
   /** Delivers a message immediately. */
   public void deliver(int from, int to, Message message) {
-    processInput(machine(to), new Input.Received(machine(from).id, message));
+    // A new object for each message, so that comparing IDs with == does not work.
+    processInput(machine(to), new Input.Received(new NodeId(from), message));
   }
 
   /**

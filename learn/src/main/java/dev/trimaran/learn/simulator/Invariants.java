@@ -248,6 +248,7 @@ final class Invariants {
   }
 
   private void checkVote(Machine node, long term, NodeId candidate) {
+    node.sentVote = new HardState(term, candidate);
     NodeId earlier = votes.putIfAbsent(new Voter(node.number, term), candidate);
     if (earlier != null && !earlier.equals(candidate)) {
       recordViolation(
@@ -281,7 +282,7 @@ final class Invariants {
           index);
     } else if (node.stored.term() < reply.term() || Machine.termAt(node.disk, index) != term) {
       recordViolation(
-          RaftRules.TERM_NOT_SAVED,
+          node.stored.term() < reply.term() ? RaftRules.TERM_NOT_SAVED : RaftRules.DURABLE,
           "n%d acknowledged index %d in term %d before the term or the entry was on its disk",
           node.number,
           index,

@@ -37,6 +37,12 @@ final class Machine {
    */
   int incarnation;
 
+  /**
+   * The last vote that this node has sent since it started, with its term. The trace shows it,
+   * because a node of week 1 does not save its vote.
+   */
+  HardState sentVote = HardState.INITIAL;
+
   int syncMillis;
   int pausedUntil;
 
@@ -76,6 +82,7 @@ final class Machine {
   void crash() {
     consensus = null;
     incarnation++;
+    sentVote = HardState.INITIAL;
     writes.clear();
     log.clear();
     log.addAll(disk);

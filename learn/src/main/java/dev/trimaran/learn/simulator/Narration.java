@@ -143,7 +143,9 @@ final class Narration {
     View view = node.view();
     var text = new StringBuilder(view.role().name().toLowerCase(Locale.ROOT).replace('_', '-'));
     text.append(", term ").append(view.term());
-    text.append(view.vote() == null ? "" : ", voted n" + view.vote());
+    boolean sentInThisTerm = node.sentVote.term() == view.term();
+    NodeId vote = sentInThisTerm ? node.sentVote.vote() : view.vote();
+    text.append(vote == null ? "" : ", voted n" + vote);
     if (!node.log.isEmpty()) {
       int hidden = Math.max(0, node.log.size() - MAX_DISPLAYED_ENTRIES);
       text.append(hidden == 0 ? ", log" : ", log (" + hidden + " more)");

@@ -146,10 +146,9 @@ public final class RaftRules {
       new Rule(
           "A Leader Is Elected",
           "If a majority of nodes can communicate, they soon elect a leader and follow it.",
-          "Is the election timer running on every node that needs it? Do all timers expire at the"
-              + " same moment?",
-          "Check each call to resetElectionTimer(). Does a leader restart its timer when it becomes"
-              + " a follower?",
+          "Does no node win, or do the others not follow the winner? Do all timers expire together?",
+          "Check each call to resetElectionTimer(), also for a leader that becomes a follower. If a"
+              + " node has won, check its heartbeats and the followers' status().",
           "Raft paper, section 5.2, the paragraphs on split votes and random timeouts.");
 
   public static final Rule PROGRESS =
@@ -158,8 +157,8 @@ public final class RaftRules {
           "If all nodes can communicate, a command is soon committed on all of them.",
           "Which node is behind? What does the leader send to that node, and what does the node"
               + " reply?",
-          "Check how nextIndex changes after a rejected request and after a successful request. Do"
-              + " the followers receive the leader's commit index?",
+          "If a log is behind, check how each reply changes nextIndex. Otherwise, check when the"
+              + " leader commits, and whether the followers adopt its commit index.",
           "Raft paper, section 5.3; figure 2, rules for leaders.");
 
   public static final Rule NO_STORM =
@@ -176,9 +175,9 @@ public final class RaftRules {
 
   public static final Rule TERM_NOT_RESTORED =
       TERMS.when(
-          "After a restart, the node does not continue in the term that it had saved.",
+          "After a restart, the node is not a follower in the term that it had saved.",
           "A restart creates a new instance of your class. Where does that instance get its term from?",
-          "In the constructor, read node.savedTerm().");
+          "In the constructor, read node.savedTerm(), and start as a follower.");
 
   public static final Rule TERM_DECREASED =
       TERMS.when(
@@ -196,16 +195,16 @@ public final class RaftRules {
 
   public static final Rule VOTE_NOT_SAVED =
       DURABLE.when(
-          "The node did not save its vote before it sent a message that relies on the vote.",
+          "The node sent a message that relies on its vote, but the vote and its term were not on disk.",
           "If the power failed right after this message, could the node vote again in the same term?",
-          "Call node.save() when you grant a vote. As a candidate, save the vote for yourself"
-              + " before the first node.send().");
+          "Call node.save() with the new term and vote when you grant a vote. As a candidate, save"
+              + " the vote for yourself before the first node.send().");
 
   public static final Rule TERM_NOT_SAVED =
       DURABLE.when(
-          "The node did not save a new term before it replied in that term.",
+          "The node replied in a term that was not on its disk.",
           "If the power failed right after this reply, in which term would the node restart?",
-          "Call node.save() wherever you adopt a higher term, even if you do not vote.");
+          "Call node.save() with the new term wherever you adopt a higher term, even if you do not vote.");
 
   public static final Rule MATCHING_ENTRY_REMOVED =
       ACKNOWLEDGED.when(
@@ -231,9 +230,10 @@ public final class RaftRules {
 
   public static final Rule FOLLOWER_COMMITS_EARLY =
       COMMIT.when(
-          "The follower committed an entry that the leader had not committed.",
+          "A node that is not the leader committed an entry that the leader had not committed.",
           "A follower cannot count replicas. How does it learn that an entry is committed?",
-          "In onAppendEntries(), never pass an index above the request's leaderCommit to commit().");
+          "In onAppendEntries(), never pass an index above the request's leaderCommit to commit()."
+              + " Also check that the leader sends its commit index as leaderCommit.");
 
   private RaftRules() {}
 }

@@ -30,9 +30,9 @@ final class AggregateWeek {
           "Rules of the Show",
           "A command either produces the events described in the Javadoc of ShowCommand, or is"
               + " rejected.",
-          "Which facts from the past does this decision need? Does your state contain them?",
-          "decide() can use only the information that evolve() has stored in the state. Check that"
-              + " evolve() handles every event type.",
+          "Which rule applies to this command? Does your state contain the facts that the rule needs?",
+          "Compare this command's case in decide() with its Javadoc. Then check what evolve() has"
+              + " stored for each of the earlier events.",
           "The Javadoc of this command in ShowCommand.");
 
   private static final Rule PURE =
@@ -42,8 +42,8 @@ final class AggregateWeek {
               + " an existing state.",
           "A snapshot or a concurrent writer may still be using an old state object. Does that"
               + " object share a collection with a newer state?",
-          "In evolve(), copy a collection before you change it. Don't keep state in the decider's"
-              + " fields.",
+          "In evolve(), copy a collection before you change it. Change nothing in decide(), and don't"
+              + " keep state in the decider's fields.",
           SOURCE);
 
   private static final Rule FACTS =
@@ -53,7 +53,8 @@ final class AggregateWeek {
               + " allow.",
           "Suppose that the event was stored years ago, under different rules. What would rejecting"
               + " it achieve now?",
-          "Validate in decide(). evolve() must not reject an event, skip it or limit its numbers.",
+          "evolve() must not reject an event, skip it, limit its numbers or lose a reservation."
+              + " decide() must then work even if more seats are reserved than the show has.",
           SOURCE);
 
   private static final Rule WRONG_EXCEPTION =
@@ -173,7 +174,7 @@ final class AggregateWeek {
         throw new Violation(
             PURE,
             detail
-                + ". A fresh replay decides correctly, so a later call modified this state or a"
+                + ". A fresh replay decides correctly, so another call modified this state or a"
                 + " field of the decider");
       }
       throw new Violation(hasOldEvents ? FACTS : DECISION, detail);

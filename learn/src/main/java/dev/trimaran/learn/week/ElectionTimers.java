@@ -6,9 +6,11 @@ import static dev.trimaran.learn.week.ElectionRules.RESET_BY_OLD_LEADER;
 import static dev.trimaran.learn.week.ElectionRules.RESET_BY_REJECTED_VOTE;
 import static dev.trimaran.learn.week.ElectionRules.TIMEOUT_TOO_LONG;
 import static dev.trimaran.learn.week.ElectionRules.TIMEOUT_TOO_SHORT;
+import static dev.trimaran.learn.week.ElectionRules.TIMER_NOT_RESTARTED;
 import static dev.trimaran.learn.week.ElectionRules.TIMER_NOT_STARTED;
 
 import dev.trimaran.learn.grader.Attempt;
+import dev.trimaran.learn.grader.Rule;
 import dev.trimaran.learn.simulator.Setup;
 import dev.trimaran.raft.core.model.Role;
 import java.util.IntSummaryStatistics;
@@ -44,17 +46,17 @@ final class ElectionTimers {
         bench.cluster.crash(1);
         bench.cluster.start(1);
       }
-      timeouts.accept(awaitElection(bench));
+      timeouts.accept(awaitElection(bench, TIMER_NOT_STARTED));
     }
-    awaitElection(bench);
+    awaitElection(bench, TIMER_NOT_RESTARTED);
     return timeouts;
   }
 
-  private static int awaitElection(NodeFixture bench) {
+  private static int awaitElection(NodeFixture bench, Rule noElection) {
     long term = bench.view().term();
     int start = bench.cluster.now();
     boolean stood = bench.cluster.runUntil(MAX_IDLE_MILLIS, () -> bench.view().term() > term);
-    TIMER_NOT_STARTED.require(
+    noElection.require(
         stood, "expected an election after about 200 ms, got none in %d s", MAX_IDLE_MILLIS / 1000);
     int ticks = (bench.cluster.now() - start) / TICK_MILLIS;
     int min = Setup.SHORT_TIMEOUTS.electionTicks();

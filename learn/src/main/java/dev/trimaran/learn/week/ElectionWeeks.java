@@ -2,12 +2,12 @@ package dev.trimaran.learn.week;
 
 import static dev.trimaran.learn.simulator.RaftRules.DURABLE;
 import static dev.trimaran.learn.simulator.RaftRules.LEADER_ELECTED;
-import static dev.trimaran.learn.simulator.RaftRules.TERM_DECREASED;
 import static dev.trimaran.learn.simulator.RaftRules.TERM_NOT_ADOPTED;
 import static dev.trimaran.learn.simulator.RaftRules.TERM_NOT_RESTORED;
 import static dev.trimaran.learn.simulator.RaftRules.TERM_NOT_SAVED;
 import static dev.trimaran.learn.simulator.RaftRules.VOTE_NOT_SAVED;
 import static dev.trimaran.learn.week.ElectionRules.DUPLICATE_COUNTED;
+import static dev.trimaran.learn.week.ElectionRules.ELECTION_ABANDONED;
 import static dev.trimaran.learn.week.ElectionRules.FIXED_TIMEOUT;
 import static dev.trimaran.learn.week.ElectionRules.FOLLOWER_COUNTS;
 import static dev.trimaran.learn.week.ElectionRules.GOOD_LOG_REJECTED;
@@ -131,9 +131,10 @@ final class ElectionWeeks {
     REPEAT_REJECTED.expect(
         "a repeated vote for the first candidate", true, bench.requestVote(2, 1, 0, 0).granted());
     VOTE_WITHHELD.expect("a vote in a new term", true, bench.requestVote(3, 2, 0, 0).granted());
+    Rule termMistake = bench.view().term() == 2 ? STALE_ACCEPTED : TERM_NOT_ADOPTED;
     Message.VoteResponse late = bench.requestVote(3, 1, 0, 0);
-    STALE_ACCEPTED.expect("a vote in an earlier term", false, late.granted());
-    TERM_DECREASED.expect("the term after a request of term 1", 2L, bench.view().term());
+    termMistake.expect("a vote in an earlier term", false, late.granted());
+    termMistake.expect("the term after requests of terms 2 and 1", 2L, bench.view().term());
     REPLY_TERM.expect("the term of the reply", 2L, late.term());
 
     bench = NodeFixture.candidate(attempt, 1);
@@ -148,9 +149,9 @@ final class ElectionWeeks {
     NodeFixture bench = NodeFixture.candidate(attempt, 1);
     bench.voteReply(2, 1, true);
     bench.voteReply(3, 1, false);
-    bench.expectState(REJECTION_COUNTED, Role.CANDIDATE, 1);
+    bench.expectCandidate(REJECTION_COUNTED, 1);
     bench.voteReply(2, 1, true);
-    bench.expectState(DUPLICATE_COUNTED, Role.CANDIDATE, 1);
+    bench.expectCandidate(DUPLICATE_COUNTED, 1);
     bench.voteReply(4, 1, true);
     bench.expectState(MAJORITY_IGNORED, Role.LEADER, 1);
     bench.expectLeader(LEADER_UNKNOWN, 1);
@@ -159,9 +160,9 @@ final class ElectionWeeks {
     bench.voteReply(2, 1, true);
     bench.cluster.timeOut(1);
     bench.voteReply(3, 2, true);
-    bench.expectState(OLD_VOTES_KEPT, Role.CANDIDATE, 2);
+    bench.expectCandidate(OLD_VOTES_KEPT, 2);
     bench.voteReply(4, 1, true);
-    bench.expectState(LATE_VOTE_COUNTED, Role.CANDIDATE, 2);
+    bench.expectCandidate(LATE_VOTE_COUNTED, 2);
   }
 
   /** Grants one vote after another. The candidate must win with the first majority, not earlier. */
@@ -169,7 +170,8 @@ final class ElectionWeeks {
     NodeFixture bench = NodeFixture.candidateAmong(attempt, size);
     int majority = size / 2 + 1;
     for (int votes = 1; votes < majority; votes++) {
-      TOO_FEW_VOTES.expect(
+      Rule mistake = bench.view().role() == Role.LEADER ? TOO_FEW_VOTES : ELECTION_ABANDONED;
+      mistake.expect(
           "the role with " + votes + " of " + size + " votes", Role.CANDIDATE, bench.view().role());
       bench.voteReply(votes + 1, 1, true);
     }
@@ -189,11 +191,13 @@ final class ElectionWeeks {
 
     bench = NodeFixture.candidate(attempt, 2);
     bench.expectNoAppendEntries();
+    TIMEOUT_TOO_SHORT.expect("the term of a candidate after 60 ms", 2L, bench.view().term());
+    Rule leaderMistake = bench.view().leader() == null ? STALE_ACCEPTED : OLD_LEADER_KEPT;
     Message.AppendResponse stale = bench.heartbeat(3, 1);
     STALE_ACCEPTED.expect("success for a leader of an earlier term", false, stale.success());
     REPLY_TERM.expect("the term of the reply", 2L, stale.term());
     bench.expectState(STALE_ACCEPTED, Role.CANDIDATE, 2);
-    bench.expectLeader(STALE_ACCEPTED, 0);
+    bench.expectLeader(leaderMistake, 0);
     Message.AppendResponse current = bench.heartbeat(2, 2);
     LEADER_REJECTED.expect("success for the leader of this term", true, current.success());
     REPLY_TERM.expect("the term of the reply", 2L, current.term());
@@ -205,7 +209,7 @@ final class ElectionWeeks {
     bench.expectState(FOLLOWER_COUNTS, Role.FOLLOWER, 2);
     bench.expectNoAppendEntries();
     bench.cluster.timeOut(1);
-    bench.expectLeader(OLD_LEADER_KEPT, 0);
+    bench.expectLeader(bench.view().term() > 2 ? OLD_LEADER_KEPT : NO_CANDIDATE, 0);
   }
 
   private static void terms(Attempt attempt) {
@@ -251,7 +255,7 @@ final class ElectionWeeks {
     mistake.require(
         !changed,
         "expected n%d to stay the leader of term %d because nothing failed, but a new"
-            + " election started after %d ms",
+            + " term began after %d ms",
         leader,
         term,
         cluster.now() - elected);
@@ -279,7 +283,7 @@ final class ElectionWeeks {
     cluster.links().partition(last);
     NO_TIMER_AFTER_LEADING.require(
         cluster.runUntil(5000, () -> cluster.view(last).role() == Role.CANDIDATE),
-        "n%d stepped down and heard from no leader for 5 s, but never started an election",
+        "n%d saw a higher term and then heard from no leader for 5 s, but started no election",
         last);
   }
 
@@ -298,8 +302,8 @@ final class ElectionWeeks {
   private static void remember(Attempt attempt) {
     NodeFixture bench = NodeFixture.follower(attempt, 3);
     TERM_NOT_RESTORED.expect("the term after startup", 3L, bench.view().term());
-    bench.requestVote(2, 3, 0, 0);
-    bench.expectSaved(VOTE_NOT_SAVED, 3, 2);
+    boolean granted = bench.requestVote(2, 3, 0, 0).granted();
+    bench.expectSaved(granted ? VOTE_NOT_SAVED : VOTE_WITHHELD, 3, 2);
     bench.cluster.crash(1);
     bench.cluster.start(1);
     bench.expectState(TERM_NOT_RESTORED, Role.FOLLOWER, 3);

@@ -97,7 +97,7 @@ final class GossipRules {
 
   static final Rule ACK_TO_RELAY =
       PROBES.when(
-          "A relayed ping is not answered through the relay.",
+          "A relayed ping is not answered with exactly one matching ack to the relay.",
           "The prober asked a relay because its own link to you may be broken. Which way"
               + " must the ack go?",
           "In onMessage(), send the ACK to the sender of the PING, which may not be"
@@ -105,14 +105,14 @@ final class GossipRules {
 
   static final Rule FORWARD_PING =
       PROBES.when(
-          "A ping request is not forwarded as a ping to the target.",
+          "A ping request is not forwarded as exactly one matching ping to the target.",
           "Which member is to be tested, and which member wants the answer?",
           "In onMessage(), turn a PING_REQUEST into a PING to probe.target(). Keep the"
               + " prober and the sequence number.");
 
   static final Rule FORWARD_ACK =
       PROBES.when(
-          "A relay does not forward the target's ack to the prober.",
+          "The target's ack is not forwarded as exactly one matching ack to the prober.",
           "How can you tell whether an ack answers your own probe?",
           "In onMessage(), forward an ACK to probe.prober() unless you are the prober.");
 
@@ -131,22 +131,21 @@ final class GossipRules {
 
   static final Rule NEWER_IGNORED =
       NEWER_WINS.when(
-          "A newer rumour was not adopted.",
+          "After a newer rumour arrived, the belief is not that rumour.",
           "Which do you compare first, the incarnation or the health?",
           "In onMessage(), merge each of probe.rumours(). A higher incarnation wins"
               + " whatever its health, even over DEAD.");
 
   static final Rule OLDER_ADOPTED =
       NEWER_WINS.when(
-          "An older rumour replaced a newer one.",
+          "A belief went back to an older rumour, or was changed by a rumour that was not newer.",
           "Messages can arrive late. How can you tell that a rumour is outdated?",
           "Use one comparison for every update, including your own suspicions. Those keep"
               + " the member's current incarnation.");
 
   static final Rule NOT_REFUTED =
       REFUTE.when(
-          "A member did not answer a rumour of its own failure with ALIVE and a higher"
-              + " incarnation.",
+          "A member believes in its own failure, or did not raise its incarnation to refute a rumour of it.",
           "Which rumour would win over the one that you received?",
           "When you merge a rumour about node.self(), store ALIVE with a higher"
               + " incarnation instead.");
@@ -166,28 +165,28 @@ final class GossipRules {
 
   static final Rule FOREIGN_INCARNATION =
       REFUTE.when(
-          "A member increased the incarnation of another member.",
+          "A belief about another member has an incarnation that this other member has not reached.",
           "Could the other member's refutation still win over this rumour?",
           "When you suspect a member or declare it dead, keep its incarnation and change"
               + " only the health.");
 
   static final Rule ACK_IGNORED =
       DETECTION.when(
-          "A member was suspected although it acknowledged every ping.",
+          "A member is not considered alive, although every ping was acknowledged.",
           "What changes in your state when the ack arrives?",
-          "In onMessage(), recognize the ACK of your current probe, so that onPeriod()"
-              + " does not suspect its target.");
+          "In onMessage(), recognize the ACK of your current probe. onPeriod() may suspect only the"
+              + " target of an unanswered probe.");
 
   static final Rule NEVER_SUSPECTS =
       DETECTION.when(
-          "A member that acknowledges no pings is never suspected.",
+          "No member is suspected, although no ping has been acknowledged for many periods.",
           "What does onPeriod() do if the previous ping is still unanswered?",
           "In onPeriod(), store a SUSPECT rumour about the previous target before you"
               + " choose the next one.");
 
   static final Rule OLD_ACK =
       DETECTION.when(
-          "An ack of an earlier probe was counted for the current probe.",
+          "Acks of earlier probes delayed the suspicion of a member that did not answer.",
           "An ack can be delayed for several periods. What does it prove about the current"
               + " target now?",
           "Give each probe a new sequence number, and in onMessage() compare it with the"
@@ -195,7 +194,7 @@ final class GossipRules {
 
   static final Rule FOREIGN_ACK =
       DETECTION.when(
-          "An ack of another member's probe was counted for the current probe.",
+          "Acks of other members' probes delayed the suspicion of a member that did not answer.",
           "Can two probers use the same sequence number?",
           "In onMessage(), count an ACK only if probe.prober() is node.self().");
 
@@ -235,20 +234,20 @@ final class GossipRules {
 
   static final Rule OLD_TIMER =
       NO_FALSE_DEATH.when(
-          "The time of an earlier, refuted suspicion was counted for a new suspicion.",
+          "A member was declared dead before its second suspicion had lasted suspicionPeriods() periods.",
           "A higher incarnation shows that the member was alive after the first suspicion."
               + " When did the new suspicion start?",
           "Restart the timer whenever you adopt a SUSPECT rumour with a higher" + " incarnation.");
 
   static final Rule TIMER_NOT_STOPPED =
       NO_FALSE_DEATH.when(
-          "A member was declared dead after it had refuted the suspicion.",
+          "A member that refuted a suspicion and answered every ping is not considered alive.",
           "Is the member still a suspect when its timer expires?",
           "In onPeriod(), declare a member dead only if its current health is SUSPECT.");
 
   static final Rule NEVER_DEAD =
       TRUTH.when(
-          "A crashed member is suspected, but never declared dead.",
+          "A member that stopped responding long ago is suspected, but not declared dead.",
           "Does your timer run? Does it restart each time that you hear the same rumour"
               + " again?",
           "In onPeriod(), check every suspect, including those that other members"
@@ -256,7 +255,7 @@ final class GossipRules {
 
   static final Rule UNNOTICED =
       TRUTH.when(
-          "A member that stopped responding is still considered alive.",
+          "A member was still considered alive after it had stopped responding.",
           "Does every member get pinged sooner or later, and do your messages carry your"
               + " suspicions?",
           "In onPeriod(), choose the target from all peers, and suspect it if the period"
@@ -267,8 +266,8 @@ final class GossipRules {
           "A live member is still considered suspect or dead.",
           "The member can refute the rumour only if it hears it. Who still sends messages"
               + " to that member?",
-          "In onPeriod(), also ping members that you believe to be dead, and send the"
-              + " rumours about them.");
+          "In onPeriod(), also ping members that you suspect or believe to be dead. Send the rumours"
+              + " about them, and pass on their refutations.");
 
   private GossipRules() {}
 }

@@ -146,7 +146,7 @@ final class NodeFixture {
       // The node drops a reply whose term is lower than the saved term.
       throw new Violation(
           ElectionRules.REPLY_TERM,
-          "the term of the reply: expected " + view().term() + ", got a lower term");
+          "the reply has a lower term than the saved term " + cluster.stored(1).term());
     }
     return reply;
   }
@@ -165,6 +165,12 @@ final class NodeFixture {
   void expectState(Rule rule, Role role, long term) {
     rule.expect(
         "the state", role + " in term " + term, view().role() + " in term " + view().term());
+  }
+
+  /** Checks that the election goes on. {@code earlyWin} is reported only if the node has won. */
+  void expectCandidate(Rule earlyWin, long term) {
+    boolean won = view().role() == Role.LEADER;
+    expectState(won ? earlyWin : ElectionRules.ELECTION_ABANDONED, Role.CANDIDATE, term);
   }
 
   /** Checks the leader that {@code status()} returns. The node number 0 stands for null. */

@@ -27,13 +27,13 @@ final class ProjectionWeek {
           "Table Equals Fold",
           "The table reflects exactly the events up to the checkpoint.",
           "How does this event change the number of free seats? Can you tell from the event alone?",
-          "In handle(), note that a Resized event carries the new total number of seats, not the"
-              + " difference. You may store more data in additional tables.",
+          "In handle(), check this event's case, and the rows that it reads and commits. Resized"
+              + " carries the new total number of seats, so you may need another table.",
           "docs/events/read-models.md, on projections into SQL tables.");
 
   private static final Rule OLD_SIZE =
       FOLD.when(
-          "A second resize was calculated from the show's original size.",
+          "After a second resize, the free seats are the number that the show's original size would give.",
           "Which size does your table hold for this show after its first Resized event?",
           "In handle(), store the new size for Resized as well as for Opened.");
 
@@ -63,8 +63,8 @@ final class ProjectionWeek {
           "Checkpoint",
           "checkpoint() returns the position of the last applied event, or -1 if there is none.",
           "The first event has position 0. What is the checkpoint before and after that event?",
-          "handle() must store the event's position, and checkpoint() must read the same row, with"
-              + " -1 as the default.",
+          "handle() must commit the position of the event that follows the checkpoint, whatever its"
+              + " type. checkpoint() must read the same row, with -1 as the default.",
           "The Javadoc of SeatProjection.");
 
   private static final Rule IN_DATABASE =
@@ -158,8 +158,8 @@ final class ProjectionWeek {
       Rule rule = usesOriginalSize(position, free(undisturbed)) ? OLD_SIZE : FOLD;
       rule.require(expected.equals(free(undisturbed)), "%s", detail);
       throw hadOutage
-          ? new Violation(IN_DATABASE, detail + ". Without the outage, the table is correct")
-          : new Violation(ONCE, detail + ". An event that had to be ignored changed other state");
+          ? new Violation(IN_DATABASE, detail + ". Without the faults, the table is correct")
+          : new Violation(ONCE, detail + ". With each event once and in order, it is correct");
     }
 
     /** Returns whether the table has the value that results if earlier resizes are forgotten. */

@@ -63,7 +63,7 @@ final class QuorumRules {
 
   static final Rule STRICT_WRITE =
       WRITE_QUORUM.when(
-          "put() reported a failure although at least two replicas acknowledged the write.",
+          "put() reported a failure although at least two replicas could acknowledge the write.",
           "How many replicas may be unreachable without stopping the store?",
           "In put(), count the write() calls that return true, and succeed with two or"
               + " three.");
@@ -77,20 +77,20 @@ final class QuorumRules {
 
   static final Rule STRICT_READ =
       READ_QUORUM.when(
-          "get() failed although at least two replicas responded.",
+          "get() failed although at least two replicas were reachable.",
           "Is a replica that has no value the same as a replica that does not respond?",
-          "In get(), two responses are enough, and Versioned.NONE is a response. Return"
-              + " NONE if no response is newer.");
+          "In get(), read all three replicas. Two responses are enough, and Versioned.NONE is a"
+              + " response. Return NONE if no response is newer.");
 
   static final Rule STALE_READ =
       READ_QUORUM.when(
-          "get() did not return the newest of the responses.",
+          "get() did not return the newest value that the reachable replicas have.",
           "Do you read all three replicas? Which value wins if two timestamps are equal?",
           "In get(), compare all responses with isNewerThan(), which also breaks ties.");
 
   static final Rule NOT_REPAIRED =
       READ_REPAIR.when(
-          "A replica that responded with an older value was not updated.",
+          "After get(), a reachable replica does not have the value that get() returned.",
           "Which responses are older than the result, including Versioned.NONE and equal"
               + " timestamps?",
           "In get(), find the newest value first. Then write it to each replica for whose"
@@ -98,21 +98,22 @@ final class QuorumRules {
 
   static final Rule NEEDLESS_REPAIR =
       READ_REPAIR.when(
-          "get() wrote to a replica that was up to date or did not respond.",
+          "get() sent more writes than there were reachable replicas with an older value.",
           "What would every read cost if it also wrote to every replica?",
           "In get(), write once to each replica that responded with an older value."
               + " Deliver hints only in handOff().");
 
   static final Rule NOT_DELIVERED =
       HINTS.when(
-          "A write that a replica missed was not delivered when the replica became" + " reachable.",
+          "After handOff(), a replica that is reachable again still lacks a write that it missed.",
           "Does put() store a hint for each replica and key? Does a hint survive a failed"
               + " delivery?",
-          "In handOff(), remove a hint only if write() returns true.");
+          "In put(), store a hint for each failed write(). In handOff(), try every hint, and remove"
+              + " it only if write() returns true.");
 
   static final Rule OLD_HINT =
       HINTS.when(
-          "The hint for an older write replaced the hint for a newer write.",
+          "After handOff(), a replica has only the older of two writes that it missed.",
           "Is the write that arrives last always the newest?",
           "In put(), compare the value with the existing hint for that replica and key,"
               + " and keep the newer one.");
@@ -125,7 +126,7 @@ final class QuorumRules {
 
   static final Rule KEPT_HINT =
       HINTS.when(
-          "A hint was sent again after it had been delivered.",
+          "handOff() sent a write although every missed write had been delivered.",
           "How large does your collection of hints get after a year?",
           "In handOff(), remove a hint as soon as write() returns true.");
 

@@ -29,14 +29,15 @@ final class RebuildWeek {
       new Rule(
           "True as of Its Position",
           "An answer may be stale, but it must reflect exactly the events up to its position.",
-          "Do the count and the position come from the same table, and from the same commit?",
-          "In work(), keep a separate checkpoint for each table, and commit the checkpoint together"
-              + " with that table's rows.",
+          "Which events up to this position change the count? Do the count and the position come from"
+              + " the same table and commit?",
+          "In work(), check how each event changes a count, and commit each table's own checkpoint"
+              + " with its rows. query() must read both for the active table, which must never be dropped.",
           SOURCE);
 
   private static final Rule OLD_CHECKPOINT =
       TRUE_ANSWER.when(
-          "After another rebuild(), an empty table continued from an old checkpoint.",
+          "After another rebuild(), a count is wrong, and work() has not read from position 0 again.",
           "If you reuse a table's name, what happens to its checkpoint when you drop the table?",
           "In rebuild(), set the new table's checkpoint to -1, in the commit that drops the"
               + " half-built table.");
@@ -72,7 +73,7 @@ final class RebuildWeek {
 
   private static final Rule CATCHES_UP =
       EVENTUALLY.when(
-          "work() does not move the active table forward page by page.",
+          "work() asked for a negative position, or the answers did not reach the last event.",
           "Where does the next page start? Does a page without reservations move the checkpoint?",
           "In work(), read the page at the checkpoint plus one, and commit the position of its last"
               + " event.");
@@ -100,26 +101,26 @@ final class RebuildWeek {
           "After a rebuild, the counts are correct and only one table of counts remains.",
           "After a crash, how does the new instance know that a rebuild is in progress? Does a"
               + " rebuild always start with an empty table?",
-          "Record in the database which table is active and which is being built. Every call to"
-              + " rebuild() needs an empty table whose checkpoint is -1.",
+          "Record in the database which table is active and which is being built. rebuild() starts an"
+              + " empty table whose checkpoint is -1, and work() must fill that table and make it active.",
           SOURCE);
 
   private static final Rule NO_LEFTOVERS =
       REBUILT.when(
-          "A table that is not in use was never dropped.",
+          "More than one table of counts remains after a rebuild.",
           "Which commit drops the old table? Which one drops the table of an abandoned rebuild?",
           "Drop a table in the same commit that stops referring to it, in work() and rebuild().");
 
   private static final Rule NEVER_SWAPPED =
       REBUILT.when(
-          "The new table never became active.",
-          "Can the new table get ahead of the active table? Is the rebuild known after a crash?",
+          "After a rebuild, the answers are still damaged, and more than one table of counts exists.",
+          "Does the new table start empty, catch up and become active? Is the rebuild known after a crash?",
           "In work(), swap as soon as the two checkpoints are equal. Keep the rebuild's state in the"
               + " database, not in a field.");
 
   private static final Rule KEPT_HALF_BUILT =
       REBUILT.when(
-          "A second rebuild() kept the half-built table instead of starting over.",
+          "rebuild() was called while a second table of counts existed, and the answers stayed damaged.",
           "The code with the bug also wrote the half-built table. Can you trust its rows?",
           "In rebuild(), drop the half-built table, and start again from checkpoint -1.");
 

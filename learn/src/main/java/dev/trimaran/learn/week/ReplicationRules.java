@@ -39,17 +39,16 @@ final class ReplicationRules {
 
   static final Rule ACKNOWLEDGED_TOO_LITTLE =
       APPEND.when(
-          "The reply does not acknowledge all of the request's entries.",
+          "The index in the reply is lower than the index up to which the request proves a match.",
           "Given prevLogIndex and the number of entries, what is the index of the request's last entry?",
           "In onAppendEntries(), check the index in a successful reply. Entries that you"
               + " already had count too.");
 
   static final Rule NOT_APPENDED =
       APPEND.when(
-          "The follower's log does not contain each of the request's entries exactly once.",
+          "The follower's log is not its earlier entries followed by the request's new entries.",
           "Which entries of the request are new to this follower?",
-          "In onAppendEntries(), skip the entries that you already have, and call log.append()"
-              + " for the others.");
+          "In onAppendEntries(), keep the entries that you already have, and call log.append() for the others.");
 
   static final Rule MISMATCH_ACCEPTED =
       RaftRules.LOG_MATCHING.when(
@@ -60,16 +59,16 @@ final class ReplicationRules {
 
   static final Rule CONFLICT_KEPT =
       RaftRules.LOG_MATCHING.when(
-          "The follower did not replace a conflicting entry, and everything after it, with the"
-              + " leader's entries.",
+          "After a conflict, the follower's log is not its matching entries followed by the leader's entries.",
           "Two entries have the same index but different terms. Which of them stays?",
           "In onAppendEntries(), call truncateFrom() at the first index whose term differs, then append.");
 
   static final Rule COMMIT_NOT_FOLLOWED =
       RaftRules.PROGRESS.when(
-          "The follower commits too late: it does not adopt the leader's commit index.",
+          "The follower commits too late: its commit index is lower than the request allows.",
           "How does a follower learn that an entry is committed when no new entries follow?",
-          "In onAppendEntries(), call log.commit() for every accepted request, including a heartbeat.");
+          "In onAppendEntries(), check the index that you pass to log.commit(). Call it for every"
+              + " accepted request, including a heartbeat.");
 
   static final Rule UNCHECKED_COMMIT =
       RaftRules.STATE_MACHINE.when(
@@ -89,11 +88,12 @@ final class ReplicationRules {
       SEND.when(
           "The leader did not send a new entry to every follower.",
           "Where does nextIndex point for a follower that has all earlier entries?",
-          "In onNewEntries() and onHeartbeatTimer(), send log.entriesFrom(nextIndex) to each peer.");
+          "In onNewEntries() and onHeartbeatTimer(), send log.entriesFrom(nextIndex) to each peer."
+              + " Also check how a successful reply changes nextIndex.");
 
   static final Rule NO_BACKTRACKING =
       RaftRules.PROGRESS.when(
-          "The leader does not go back far enough after a follower rejects its request.",
+          "After repeated rejections, the leader has still not sent a request with prevLogIndex 0.",
           "A follower with an empty log rejects every request except one. Which prevLogIndex"
               + " does that request have?",
           "In onAppendReply(), lower nextIndex after a rejection. Its smallest value is 1.");
@@ -114,32 +114,32 @@ final class ReplicationRules {
 
   static final Rule MATCH_LOWERED =
       RaftRules.PROGRESS.when(
-          "A delayed reply lowered matchIndex, so the leader missed a majority.",
+          "After replies arrived out of order, the leader did not commit an entry that a majority has.",
           "Replies can arrive out of order. Can a follower lose an entry that it acknowledged in this term?",
-          "In onAppendReply(), only ever increase matchIndex.");
+          "In onAppendReply(), never lower matchIndex, and look for a majority after every increase.");
 
   static final Rule COMMIT_NOT_SENT =
       RaftRules.PROGRESS.when(
-          "The leader does not send its commit index to the followers.",
+          "A follower did not get the leader's commit index within two heartbeats.",
           "How does a follower learn that an entry is committed?",
           "Send log.commitIndex() as leaderCommit in every AppendEntries request, including heartbeats.");
 
   static final Rule OLD_MATCH_KEPT =
       RaftRules.COMMIT.when(
-          "The leader used matchIndex values from an earlier term in which it was the leader.",
-          "Another leader has replaced entries since then. What do the old values say about the"
-              + " followers' logs now?",
+          "A node that became the leader a second time committed an entry that no majority has.",
+          "Another leader has replaced entries in between. What do the old values of matchIndex say"
+              + " about the followers' logs now?",
           "Reset matchIndex to 0 for every peer each time that the node wins an election.");
 
   static final Rule LATE_REPLY_COUNTED =
       RaftRules.COMMIT.when(
-          "The leader counted a delayed reply from an earlier term.",
+          "After a delayed reply from an earlier term, the leader committed an entry that no majority has.",
           "Which entries did that reply acknowledge, and are they still in the log?",
           "In onAppendReply(), ignore a reply whose term is lower than the current term.");
 
   static final Rule NOT_LEADER_COMMITS =
       RaftRules.COMMIT.when(
-          "A node that is no longer the leader counted replies and committed an entry.",
+          "A restarted node committed an entry, although it is not the leader and has heard from none.",
           "Replies can arrive after the node has stepped down or restarted. Who may count replicas?",
           "In onAppendReply(), return after the term check unless the node is the leader.");
 

@@ -116,6 +116,11 @@ final class ReplicationWeeks {
     mistake.expect("the index in the reply", index, reply.matchIndex());
   }
 
+  private static void expectUnchangedLog(NodeFixture bench, long... terms) {
+    boolean shorter = bench.view().lastIndex() < terms.length;
+    bench.expectLog(shorter ? MATCHING_ENTRY_REMOVED : NOT_APPENDED, terms);
+  }
+
   /** Checks the commit index, and reports a different mistake for each direction of error. */
   private static void expectCommit(
       NodeFixture bench, String when, long index, Rule tooEarly, Rule tooLate) {
@@ -146,7 +151,7 @@ final class ReplicationWeeks {
       REPLY_TERM.expect("the term of the reply", 8L, reply.term());
       if (reply.success()) {
         expectAccepted(10, reply);
-        bench.expectLog(MATCHING_ENTRY_REMOVED, Figure7.follower(i));
+        expectUnchangedLog(bench, Figure7.follower(i));
       }
       bench.expectLeader(LEADER_NOT_RECORDED, 2);
     }
@@ -166,7 +171,7 @@ final class ReplicationWeeks {
     bench = NodeFixture.follower(attempt, 1);
     bench.append(0, 0, 0, 1, 1, 1);
     Message.AppendResponse late = bench.append(0, 0, 0, 1);
-    bench.expectLog(MATCHING_ENTRY_REMOVED, 1, 1, 1);
+    expectUnchangedLog(bench, 1, 1, 1);
     MATCH_REJECTED.expect("success for a delayed request", true, late.success());
     expectAccepted(4, bench.append(1, 1, 0, 1, 1, 1));
     bench.expectLog(NOT_APPENDED, 1, 1, 1, 1);

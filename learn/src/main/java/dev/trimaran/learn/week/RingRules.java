@@ -23,10 +23,9 @@ final class RingRules {
           "Same Members, Same Ring",
           "Rings with the same members assign keys identically, regardless of the order in which"
               + " members joined and left.",
-          "Two virtual nodes can have the same position. What happens to the virtual node that was"
-              + " added first?",
-          "In add() and remove(), can one member overwrite or delete another member's virtual node"
-              + " at the same position?",
+          "Do two virtual nodes, or a virtual node and the key, have the same position? Which comes first?",
+          "Check the search in owner(). In add() and remove(), can one member overwrite or delete"
+              + " another member's virtual node at the same position?",
           "The Javadoc of Ring has the rule for equal positions.");
 
   static final Rule MINIMAL_MOVES =
@@ -80,28 +79,28 @@ final class RingRules {
 
   static final Rule AT_KEY =
       CLOCKWISE.when(
-          "Your ring skips a virtual node that is exactly at the key's position.",
+          "A key at exactly the position of a virtual node does not belong to that node's member.",
           "Does your search mean 'after', or 'at or after'?",
           "In owner(), compare the methods for ceiling and higher in the Javadoc of your"
               + " sorted collection.");
 
   static final Rule WRAPS =
       CLOCKWISE.when(
-          "Your ring does not continue at the smallest position after the largest one.",
+          "A key after the largest position does not belong to the member at the smallest position.",
           "Which virtual node comes next if no position is larger than the key's?",
           "In owner(), handle the case that the search finds nothing. Positions can be"
               + " negative, so the ring does not start at 0.");
 
   static final Rule SIGNED =
       CLOCKWISE.when(
-          "Your ring orders very large or negative positions incorrectly.",
+          "A key with a negative or very large position has the wrong owner.",
           "Does your comparison subtract positions, cast them to int or drop their sign?",
           "Use Long.compare() or the natural order of Long. The difference of two"
               + " positions can overflow.");
 
   static final Rule ALL_POSITIONS =
       CLOCKWISE.when(
-          "A virtual node is missing from your ring.",
+          "A member with two virtual nodes does not own the keys just before each of them.",
           "How many positions does add() create for a member with two virtual nodes?",
           "In add(), call positions.ofVirtualNode() for each number from 0 to"
               + " virtualNodes() - 1.");
@@ -114,9 +113,9 @@ final class RingRules {
 
   static final Rule REMOVED_OTHER =
       MINIMAL_MOVES.when(
-          "Removing one member changed the owner of another member's key.",
+          "After a member was removed, a key does not belong to the next remaining virtual node.",
           "How does remove() decide which virtual nodes to delete?",
-          "In remove(), compare whole member names with equals().");
+          "In remove(), delete only that member's virtual nodes. Compare whole names with equals().");
 
   static final Rule RESHUFFLED =
       MINIMAL_MOVES.when(
@@ -126,15 +125,14 @@ final class RingRules {
 
   static final Rule TIE =
       SAME_VIEW.when(
-          "Of two virtual nodes at the same position, the one with the smaller member name"
-              + " did not come first.",
+          "Two virtual nodes share a position, and the smaller member name does not own the key before it.",
           "What does add() do if the position is already in use?",
           "Keep both virtual nodes, and order them by member name.");
 
   static final Rule TIE_REMOVED =
       SAME_VIEW.when(
-          "Two members shared a position, and the wrong virtual node is left after one of"
-              + " them was removed.",
+          "Two members shared a position. After one of them was removed, the other does not own the"
+              + " key before that position.",
           "Did add() keep both virtual nodes? Does remove() delete by position or by" + " member?",
           "A position must be able to hold several members, and remove() must delete only"
               + " the named one.");
@@ -156,13 +154,13 @@ final class RingRules {
 
   static final Rule TOO_MANY =
       REPLICAS.when(
-          "There are more replicas than requested.",
+          "There are more replicas than requested, or than the ring has members.",
           "When does each pass stop?",
           "In replicas(), stop in either pass as soon as you have selected count members.");
 
   static final Rule WRONG_START =
       REPLICAS.when(
-          "The first replica is not the owner of the key.",
+          "The first replica is not the member of the first virtual node at or after the key.",
           "At which virtual node does your walk start, and does your collection keep the"
               + " order of selection?",
           "Start replicas() with the same search as owner(). A HashSet does not keep the"

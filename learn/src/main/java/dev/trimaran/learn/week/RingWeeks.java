@@ -169,8 +169,9 @@ final class RingWeeks {
     expectOwner(ALL_POSITIONS, ring, 5, "a=10,60");
     expectOwner(ALL_POSITIONS, ring, 40, "a=10,60");
     remove(attempt, ring, "a=10,60");
-    expectOwner(STILL_THERE, ring, 5, "b=30");
-    expectOwner(STILL_THERE, ring, 40, "c=80");
+    boolean stillOwns = "a=10,60".equals(ring.owner("5")) || "a=10,60".equals(ring.owner("40"));
+    expectOwner(stillOwns ? STILL_THERE : REMOVED_OTHER, ring, 5, "b=30");
+    expectOwner(stillOwns ? STILL_THERE : REMOVED_OTHER, ring, 40, "c=80");
     ring = ringOf(attempt, "a=10", "a=100", "b=200");
     remove(attempt, ring, "a=10");
     expectOwner(REMOVED_OTHER, ring, 50, "a=100");
@@ -300,8 +301,8 @@ final class RingWeeks {
     Ring ring = ringOf(attempt, "a=10", "b=20", "d=40");
     List<String> holders = List.of("a=10", "b=20");
     attempt.story().add("a=10 and b=20 hold position 5");
-    NEEDLESS.expect(
-        "transfers when nothing has changed", List.of(), ring.transfers("5", 2, holders));
+    List<Transfer> transfers = List.copyOf(ring.transfers("5", 2, holders));
+    NEEDLESS.expect("transfers when nothing has changed", List.of(), transfers);
     remove(attempt, ring, "a=10");
     checkTransfers(ring, "5", 2, holders, Set.of("b=20", "d=40"));
   }

@@ -30,10 +30,10 @@ final class StoreWeek {
           "No Gaps",
           "An event has a position in the whole store and a revision in its stream. Both start"
               + " at 0 and have no gaps, and reads return events in that order.",
-          "Which position and revision does the next event get? What does a read beyond the end of"
-              + " a stream return?",
-          "append() assigns the positions and revisions. read() starts at a revision and readAll()"
-              + " at a position, and both include the event with that number.",
+          "Is the wrong event or number already wrong when append() creates it, or only in the read?",
+          "append() gives each event the next position and revision. read() returns the events of"
+              + " exactly one stream from a revision, and readAll() all events from a position. Both include"
+              + " that number.",
           "docs/events/README.md, \"Appending and reading events\".");
 
   private static final Rule EXPECTED =
@@ -41,10 +41,10 @@ final class StoreWeek {
           "Expected Revision",
           "An append succeeds if and only if the stream is at the revision that the writer"
               + " expects.",
-          "Two writers have read a stream at the same revision, and the first one has appended."
-              + " What has changed in the stream since the second writer read it?",
-          "In append(), compare the expected revision with the stream's revision before you write."
-              + " An empty stream is at revision -1.",
+          "Which revision does your store compute for this stream, and which values of expected match it?",
+          "In append(), compare expected with the stream's last revision before you change anything,"
+              + " and add stored events to the stream. An empty stream is at revision -1, and ANY always"
+              + " matches.",
           SOURCE);
 
   private static final Rule IDEMPOTENT =
@@ -53,8 +53,8 @@ final class StoreWeek {
           "A retried append writes nothing, and returns the same result as the original append.",
           "A client never received the result of its append, and retries. Which revision does the"
               + " retry expect, and what is the stream's revision now?",
-          "In append(), should you check the event IDs or the expected revision first? Does the"
-              + " store compare IDs with equals(), and does it still know them after a restart?",
+          "In append(), check the event IDs before the expected revision, and return the stored"
+              + " revision of the last ID. Compare IDs with equals(), and index them after a restart too.",
           SOURCE);
 
   private static final Rule DURABLE =
@@ -62,7 +62,7 @@ final class StoreWeek {
           "Acknowledged Is Durable",
           "Once append() has returned, the appended events survive a crash.",
           "Is a frame already on disk after journal.write(), or only after journal.sync()?",
-          "Check the last call that append() makes to the journal.",
+          "append() must pass all new events to journal.write(), and then call journal.sync().",
           "The Javadoc of Journal; ARCHITECTURE.md, design rule 2.");
 
   private static final Rule ATOMIC =
@@ -70,7 +70,7 @@ final class StoreWeek {
           "All or Nothing",
           "After a crash, the store has either all events of an append or none of them.",
           "What is the largest unit that the journal writes atomically?",
-          "Count the calls to journal.write() in append().",
+          "append() must call journal.write() once, with exactly the new events.",
           "The Javadoc of Journal.");
 
   private static final Rule COPIES =
@@ -88,16 +88,29 @@ final class StoreWeek {
           "Recovery",
           "After a restart, the store has exactly the events in the journal. Recovery writes none"
               + " of them again.",
-          "All fields are empty after a restart. Which of them does append() fill?",
-          "In the constructor, add every event of every frame to your indexes, as append() does,"
-              + " but without writing to the journal.",
+          "Do the journal's frames hold each event once? Which fields must a new instance fill from them?",
+          "append() writes only the new events. The constructor adds every event of every frame to"
+              + " all indexes and counters, as append() does, but without writing to the journal.",
           "The Javadoc of Journal.");
+
+  private static final Rule WRONG_REVISION =
+      NO_GAPS.when(
+          "The result of a valid append does not have the revision of the append's last event.",
+          "How many events does this stream have now? Do other streams or rejected appends count?",
+          "In append(), return the last event's revision in its stream, not a position or a count."
+              + " Only an append whose events were stored makes a later append a retry.");
+
+  private static final Rule WRONG_CONFLICT =
+      EXPECTED.when(
+          "The Conflict does not have the stream's current revision.",
+          "What does the writer need to know before it tries again?",
+          "In append(), put the revision of the stream's last event, or -1, into the Conflict.");
 
   private static final Rule NOT_SWALLOWED =
       DURABLE.when(
-          "append() caught the journal's exception and reported success.",
+          "append() reported success although the journal had thrown an exception.",
           "What do you know about a frame when write() or sync() has thrown an exception?",
-          "Remove the catch block from append(). The client retries if it gets no reply.");
+          "Let the journal's exception leave append(). The client retries if it gets no reply.");
 
   private enum Kind {
     APPEND,
@@ -214,7 +227,8 @@ final class StoreWeek {
       String situation =
           stream + " is at revision " + revision + ", and the writer expects " + describe(request);
       if (!matchesRevision(request)) {
-        EXPECTED.expect(situation, new AppendOutcome.Conflict(revision), outcome);
+        Rule rule = outcome instanceof AppendOutcome.Conflict ? WRONG_CONFLICT : EXPECTED;
+        rule.expect(situation, new AppendOutcome.Conflict(revision), outcome);
         requireUnchanged(EXPECTED, "the rejected append", written);
         return;
       }
@@ -223,7 +237,7 @@ final class StoreWeek {
       if (outcome instanceof AppendOutcome.Conflict) {
         EXPECTED.expect(situation, appended, outcome);
       }
-      NO_GAPS.expect(
+      WRONG_REVISION.expect(
           "the result must name the revision of " + lastId + " in " + stream, appended, outcome);
     }
 
@@ -256,7 +270,7 @@ final class StoreWeek {
       List<String> before = ids(result);
       story.add("%s returns %s, and the client keeps the list", call, before);
       append(request(stream, revision(stream), 1));
-      String view = call + " returned a live view of the store's own list. After the next append";
+      String view = "the list that " + call + " returned, after the next append";
       try {
         COPIES.expect(view, before, ids(result));
       } catch (ConcurrentModificationException ignored) {
@@ -280,7 +294,7 @@ final class StoreWeek {
           lost.isEmpty(),
           "append() acknowledged %s without %s: expected %s in the journal, got %s",
           lost,
-          written.containsAll(lost) ? "a sync() after the write()" : "calling write()",
+          written.containsAll(lost) ? "a sync() after the write()" : "passing them to write()",
           ids(expectedEvents),
           kept);
       store = factory.apply(this);
@@ -307,7 +321,7 @@ final class StoreWeek {
       List<String> stored = journalIds().stream().skip(expectedEvents.size()).toList();
       ATOMIC.require(
           stored.isEmpty() || stored.equals(request.ids()),
-          "the append was split: expected %s or nothing in the journal, got %s",
+          "the new events in the journal: expected %s or none, got %s",
           request.ids(),
           stored);
       if (swallowed) {

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.TestFactory;
  * are followed by indented lines that say why those mutants are harmless. A line that starts with
  * {@code #} is a comment. The test fails for an unlisted survivor and for a stale entry.
  *
- * <p>The step, rule and message that killed each mutant are written to {@code
+ * <p>The step, rule, diagnosis and message that killed each mutant are written to {@code
  * target/mutants/CLASS.txt}, for a review of the diagnoses. In an identifier, "jump" is the
  * conditional jump in the bytecode: in {@code if (a && b)}, "jump never taken" replaces {@code a}
  * with {@code true}, and "jump never taken #2" replaces {@code b}.
@@ -110,7 +110,8 @@ class MutationTest {
   private static Optional<String> firstFailure(List<Step> steps, Class<?> solution) {
     for (Step step : steps) {
       if (Grader.grade(step, solution, OptionalLong.empty()) instanceof Verdict.Failed failed) {
-        return Optional.of(step.name() + ", " + failed.rule().name() + ": " + failed.detail());
+        String rule = step.name() + ", " + failed.rule().name();
+        return Optional.of(rule + ": " + failed.rule().mistake() + " | " + failed.detail());
       }
     }
     return Optional.empty();
