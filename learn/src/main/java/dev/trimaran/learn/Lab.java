@@ -62,20 +62,17 @@ public final class Lab {
     if (rule.mistake().isEmpty() || Grader.isDebugged()) {
       return failed.with(rule.when("", rule.question(), rule.place()), "");
     }
-    return Course.steps(week).stream()
-        .takeWhile(earlier -> !earlier.name().equals(step.name()))
-        .filter(earlier -> earlier.gate() != Gate.SEEDS)
-        .filter(earlier ->
-            Grader.grade(earlier, solution, OptionalLong.empty()) instanceof Verdict.Failed)
-        .findFirst()
-        .map(earlier ->
-            failed.with(
-                rule.when(
-                    "",
-                    "Could both failures have one cause?",
-                    "Fix the step " + earlier.name() + " first."),
-                "\nThe earlier step " + earlier.name() + " fails too, so start there."))
-        .orElse(failed);
+    for (Step earlier : Course.steps(week)) {
+      if (earlier.name().equals(step.name()) || earlier.gate() == Gate.SEEDS) {
+        break; // The steps with random runs come last.
+      }
+      if (Grader.grade(earlier, solution, OptionalLong.empty()) instanceof Verdict.Failed) {
+        String advice = "The earlier step " + earlier.name() + " fails too, so start there.";
+        return failed.with(
+            rule.when("", "Do both failures have one cause?", advice), "\n" + advice);
+      }
+    }
+    return failed;
   }
 
   static Step step(Week week, String name) {
