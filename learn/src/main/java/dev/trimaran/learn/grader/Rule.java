@@ -27,7 +27,7 @@ public record Rule(
    * hints for one way mislead a learner who made another mistake. The name, the statement and the
    * source stay the same.
    *
-   * @param mistake a sentence that says what the learner's code did wrong if the check fails
+   * @param mistake a sentence that is true whenever the check fails, so it does not name a cause
    */
   public Rule when(String mistake, String question, String place) {
     return new Rule(name, statement, question, place, source, mistake);

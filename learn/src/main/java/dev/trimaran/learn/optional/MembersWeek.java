@@ -80,7 +80,7 @@ final class MembersWeek {
     void append(long index, Configuration configuration) {
       story.add("entry %d is appended: %s", index, NodeCluster.describe(configuration));
       members.onAppended(index, configuration);
-      expectCurrent("You do not use a configuration as soon as it is appended.", configuration);
+      expectCurrent("current() is not the configuration that was just appended.", configuration);
     }
 
     void truncate(long index, Configuration expected) {
@@ -143,7 +143,7 @@ final class MembersWeek {
       JOINT
           .when(mistake, JOINT.question(), JOINT.place())
           .expect("the entry to append", text(Optional.ofNullable(expected)), actual);
-      expectCurrent("You changed the configuration before its entry was appended.", before);
+      expectCurrent("current() changed although no entry was appended.", before);
     }
 
     void expectLeaders(String mistake, long commit, String expected) {
@@ -219,9 +219,8 @@ final class MembersWeek {
   }
 
   private static void twoSteps(Attempt attempt) {
-    String overlap = "You begin a change while another change is in progress.";
-    String idle =
-        "You append a final configuration although the cluster is not in joint consensus.";
+    String overlap = "begin() did not return an empty value while another change is in progress.";
+    String idle = "finish() did not return an empty value outside joint consensus.";
     Probe probe = Probe.of(attempt, OLD);
     probe.expectFinish(idle, 0, null);
     probe.expectBegin(
@@ -230,7 +229,8 @@ final class MembersWeek {
         0,
         BOTH);
     probe.append(5, BOTH);
-    probe.expectFinish("You leave joint consensus before the joint entry is committed.", 4, null);
+    probe.expectFinish(
+        "finish() did not return an empty value before the joint entry is committed.", 4, null);
     probe.expectBegin(overlap, OLD, 4, null);
     probe.expectBegin(overlap, OLD, 5, null);
     probe.expectFinish("The joint entry is committed, but you do not append the target.", 5, NEW);
@@ -244,7 +244,7 @@ final class MembersWeek {
         8,
         moreLearners);
     probe.expectBegin(
-        "The outgoing voters are not those of the current configuration.",
+        "The next change does not start with the target and the current voters as its outgoing voters.",
         OLD,
         9,
         configuration("123", "345", "45"));
@@ -258,8 +258,10 @@ final class MembersWeek {
       probe.expectLeaders("In joint consensus, both old and new voters may lead.", commit, "12345");
     }
     probe.append(8, NEW);
-    probe.expectLeaders("A removed voter is needed until its removal is committed.", 7, "12345");
-    probe.expectLeaders("A removed voter must step down once its removal is committed.", 8, "345");
+    probe.expectLeaders(
+        "Until a removal is committed, exactly the old and the new voters may lead.", 7, "12345");
+    probe.expectLeaders(
+        "Once a removal is committed, exactly the remaining voters may lead.", 8, "345");
     probe.append(9, configuration("345", "", "12"));
     probe.expectLeaders("Only the voters of the last two configurations count.", 8, "345");
   }

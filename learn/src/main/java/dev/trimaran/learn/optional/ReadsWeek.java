@@ -46,7 +46,7 @@ final class ReadsWeek {
 
   private static final Rule OLD_COMMIT =
       FRESH.when(
-          "You served a read with a commit index from before the leader committed an entry of its term.",
+          "The read index may exclude entries that were committed before this leader's term.",
           "Does a new leader know how far its predecessor had committed?",
           "Take the read index only when commitTerm() equals term().");
 
@@ -211,7 +211,7 @@ final class ReadsWeek {
     var single = new Leader(attempt, 1, 7);
     single.read(1);
     single.expectServed(
-        "A single node is its own majority, but you waited for a reply.",
+        "A single node is its own majority, but you did not serve the read.",
         "Check for a majority in onRead() too.");
   }
 
@@ -226,7 +226,7 @@ final class ReadsWeek {
       IntStream.rangeClosed(2, size).forEach(follower -> leader.reply(follower, first));
       leader.answer(2, size / 2 + 1);
       leader.expectServed(
-          "You did not serve the reads that arrived while an earlier round was running.",
+          "A majority has answered the latest round, but some reads are still waiting.",
           "A reply to a round also confirms all earlier rounds, and can complete several reads.");
       long second = leader.round;
       leader.commit(9);
@@ -236,7 +236,7 @@ final class ReadsWeek {
       leader.reply(3, second);
       leader.answer(3);
       leader.expectServed(
-          "A late reply made you forget that the follower had answered a later round.",
+          "Replies arrived out of order, and a read that a majority has confirmed is still waiting.",
           "Never lower the round that you have recorded for a follower.");
     }
   }
@@ -252,7 +252,7 @@ final class ReadsWeek {
       leader.answer(2);
     }
     leader.expectServed(
-        "The leader has committed an entry of its term, but you did not resume the waiting read.",
+        "The leader has committed an entry of its term, but you did not serve the waiting read.",
         "Check the waiting reads in onCommit().");
   }
 

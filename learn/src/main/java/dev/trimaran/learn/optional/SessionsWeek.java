@@ -67,7 +67,7 @@ final class SessionsWeek {
 
   private static final Rule LATE =
       ONCE.when(
-          "You executed or answered a late duplicate of an earlier command.",
+          "A late duplicate, or the retry after it, was executed or received the wrong result.",
           "Can a delayed retry enter the log after the client's next command?",
           "Return an empty value for a lower sequence number, and leave the session unchanged.");
 
@@ -219,7 +219,7 @@ final class SessionsWeek {
     copy.sessions.restore(snapshot);
     Rule merged =
         RESTORED.when(
-            "You merged the snapshot into your state instead of replacing the state.",
+            "After restore(), a command that the snapshot lacks was not executed exactly once.",
             "What remains of a session that the snapshot does not contain?",
             "Clear your sessions at the start of restore().");
     copy.fresh(merged, 9, 1, 30);

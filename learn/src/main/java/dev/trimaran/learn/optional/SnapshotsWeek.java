@@ -65,13 +65,13 @@ final class SnapshotsWeek {
 
   private static final Rule IN_ORDER =
       CHUNKS.when(
-          "You did not accept exactly the chunk that continues the file.",
+          "accept() or nextOffset() does not match the bytes of the file so far.",
           "What happens to the file if a duplicate is written, or a chunk is skipped?",
           "Compare the chunk's offset with the number of bytes that you have accepted.");
 
   private static final Rule OTHER_FILE =
       CHUNKS.when(
-          "You treated a chunk of another snapshot, or of another leader, as part of the same file.",
+          "accept() or nextOffset() is wrong after the snapshot or the leader has changed.",
           "Do two leaders write the same bytes for the same state?",
           "Start again at offset 0 whenever the chunk's term or lastIndex changes.");
 
@@ -185,7 +185,7 @@ final class SnapshotsWeek {
       TRIM.when(
               range[0] >= 10
                   ? "You changed a request that does not refer to compacted entries."
-                  : "The trimmed request does not continue exactly at the last compacted entry.",
+                  : "The trimmed request is not the original one without its compacted entries.",
               TRIM.question(),
               TRIM.place())
           .expect("request", describe(request(Math.max(10, range[0]), range[1])), actual);
