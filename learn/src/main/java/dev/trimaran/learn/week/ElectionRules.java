@@ -285,7 +285,7 @@ final class ElectionRules {
 
   static final Rule NO_RESET_ON_MISMATCH =
       TIMER.when(
-          "The follower started an election within 50 ms after a leader's request that did not match its log.",
+          "The follower started an election within 50 ms after a request that did not match its log.",
           "Repairing a long log takes many rejected requests. Is the leader alive during that time?",
           "In onAppendEntries(), reset the timer right after the term check, before you compare the logs.");
 

@@ -48,7 +48,7 @@ final class ReplicationRules {
       APPEND.when(
           "The follower's log is not its earlier entries followed by the request's new entries.",
           "Which entries of the request are new to this follower?",
-          "In onAppendEntries(), keep the entries that you already have, and call log.append() for the others.");
+          "In onAppendEntries(), keep the entries that you have, and call log.append() for the others.");
 
   static final Rule MISMATCH_ACCEPTED =
       RaftRules.LOG_MATCHING.when(
@@ -59,7 +59,7 @@ final class ReplicationRules {
 
   static final Rule CONFLICT_KEPT =
       RaftRules.LOG_MATCHING.when(
-          "After a conflict, the follower's log is not its matching entries followed by the leader's entries.",
+          "After a conflict, the follower's log is not its matching entries followed by the leader's.",
           "Two entries have the same index but different terms. Which of them stays?",
           "In onAppendEntries(), call truncateFrom() at the first index whose term differs, then append.");
 
