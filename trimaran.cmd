@@ -37,7 +37,9 @@ if %t_major% GEQ 25 set t_flags=%t_flags% "@%t_options%\common-25.options"
 if %t_major% GEQ 25 if %t_kind%==server set t_flags=%t_flags% "@%t_options%\server-25.options"
 rem The output is UTF-8.
 chcp 65001 >nul 2>&1 <nul
-"%t_jdk%\bin\java.exe" %t_flags% %TRIMARAN_JAVA_OPTS% "-Dtrimaran.command=%~0" "-Dtrimaran.launcher=%~f0" "-Dtrimaran.options=%t_options%" "-Dtrimaran.jars=%t_lib%" -cp "%t_lib%\*" dev.trimaran.%t_kind%.Main %*
+rem java.exe would convert the arguments to the ANSI code page, and expand * and ?. A variable arrives unchanged.
+set t_arguments=%*
+"%t_jdk%\bin\java.exe" -Dtrimaran.arguments=t_arguments %t_flags% %TRIMARAN_JAVA_OPTS% "-Dtrimaran.command=%~0" "-Dtrimaran.launcher=%~f0" "-Dtrimaran.options=%t_options%" "-Dtrimaran.jars=%t_lib%" -cp "%t_lib%\*" dev.trimaran.%t_kind%.Main %*
 exit /b %errorlevel%
 
 rem Selects a JDK if it is newer than the selected one, unless that is already 25 or newer.

@@ -81,7 +81,8 @@ fill_system() {
   system=$1
   mkdir -p "$system/bin" "$system/dev" "$system/etc" "$system/proc" "$system/tmp" "$system/var/lib"
   chmod 1777 "$system/tmp"
-  for tool in sh printf readlink sed tr xargs; do
+  # Testcontainers runs grep to see whether a port is open.
+  for tool in sh grep printf readlink sed tr xargs; do
     found=/usr/bin/$tool
     [ -x "$found" ] || found=/bin/$tool
     take "$found" "/bin/$tool"

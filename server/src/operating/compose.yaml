@@ -37,7 +37,7 @@ x-settings: &settings
   TRIMARAN_CACHE_CLUSTER_SECRET: ${TRIMARAN_CACHE_CLUSTER_SECRET:-for-development-only}
 
 # The advertised addresses suit clients on the host. For clients in other containers of this
-# project, advertise n1:2379 and n1:2113, and likewise for n2 and n3.
+# project, advertise n1:2379, n1:2113, n1:6379 and n1:7001, and likewise for n2 and n3.
 services:
   n1:
     <<: *node
@@ -46,7 +46,10 @@ services:
       TRIMARAN_NAME: n1
       TRIMARAN_ADVERTISE_CLIENT: 127.0.0.1:2379
       TRIMARAN_EVENTS_ADVERTISE: 127.0.0.1:2113
-    ports: ["127.0.0.1:2379:2379", "127.0.0.1:2113:2113", "127.0.0.1:6379:6379"]
+      TRIMARAN_CACHE_ADVERTISE: 127.0.0.1:6379
+      TRIMARAN_CACHE_CLUSTER_ADVERTISE: 127.0.0.1:7001
+      TRIMARAN_CACHE_BUS_ADVERTISE: n1:17001
+    ports: ["127.0.0.1:2379:2379", "127.0.0.1:2113:2113", "127.0.0.1:6379:6379", "127.0.0.1:7001:7001"]
     volumes: ["n1:/data"]
   n2:
     <<: *node
@@ -55,7 +58,10 @@ services:
       TRIMARAN_NAME: n2
       TRIMARAN_ADVERTISE_CLIENT: 127.0.0.1:2389
       TRIMARAN_EVENTS_ADVERTISE: 127.0.0.1:2123
-    ports: ["127.0.0.1:2389:2379", "127.0.0.1:2123:2113", "127.0.0.1:6389:6379"]
+      TRIMARAN_CACHE_ADVERTISE: 127.0.0.1:6389
+      TRIMARAN_CACHE_CLUSTER_ADVERTISE: 127.0.0.1:7011
+      TRIMARAN_CACHE_BUS_ADVERTISE: n2:17001
+    ports: ["127.0.0.1:2389:2379", "127.0.0.1:2123:2113", "127.0.0.1:6389:6379", "127.0.0.1:7011:7001"]
     volumes: ["n2:/data"]
   n3:
     <<: *node
@@ -64,7 +70,10 @@ services:
       TRIMARAN_NAME: n3
       TRIMARAN_ADVERTISE_CLIENT: 127.0.0.1:2399
       TRIMARAN_EVENTS_ADVERTISE: 127.0.0.1:2133
-    ports: ["127.0.0.1:2399:2379", "127.0.0.1:2133:2113", "127.0.0.1:6399:6379"]
+      TRIMARAN_CACHE_ADVERTISE: 127.0.0.1:6399
+      TRIMARAN_CACHE_CLUSTER_ADVERTISE: 127.0.0.1:7021
+      TRIMARAN_CACHE_BUS_ADVERTISE: n3:17001
+    ports: ["127.0.0.1:2399:2379", "127.0.0.1:2133:2113", "127.0.0.1:6399:6379", "127.0.0.1:7021:7001"]
     volumes: ["n3:/data"]
 
 volumes:

@@ -120,6 +120,7 @@ public final class Main {
     boolean forceNewCluster;
     ResolvedSettings resolution;
     ServerConfig config;
+    Optional<String> imageDirectory = Optional.empty();
     try {
       recover = RecoverMode.extract(dialect, flags);
       restore = RestoreMode.extract(dialect, flags);
@@ -131,6 +132,7 @@ public final class Main {
         ImageSettings image = ImageSettings.of(flags.subList(1, flags.size()), System.getenv());
         dialect = image.dialect();
         resolution = image.settings();
+        imageDirectory = Optional.of(image.directory());
       } else {
         resolution = ResolvedSettings.of(dialect, flags, System.getenv());
       }
@@ -149,6 +151,8 @@ public final class Main {
       return 0;
     }
     Logging.start(config.member().name(), config.log().level(), config.log().json());
+    imageDirectory.ifPresent(
+        path -> LoggerFactory.getLogger("trimaran").info("the data is in {}", path));
     if (restore.isPresent()) {
       return restore.get().run(config, out, err) ? 0 : EXIT_FAILURE;
     }

@@ -1,5 +1,6 @@
 package dev.trimaran.server.config;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -15,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * and environment variables to detect which product is being replaced.
  */
 public record ImageSettings(Dialect dialect, ResolvedSettings settings) {
+
+  private static final List<String> ETCD_DIRECTORIES = List.of("/data", "/bitnami/etcd/data");
 
   /**
    * Matches the environment variables that Kubernetes sets for each service. They must be ignored,
@@ -59,23 +62,46 @@ public record ImageSettings(Dialect dialect, ResolvedSettings settings) {
    * @throws ConfigException if an option is invalid, or unsupported and unsafe to ignore
    */
   public static ImageSettings of(List<String> words, Map<String, String> all) {
+    return of(words, all, new ImageVolumes(Path.of("/")));
+  }
+
+  static ImageSettings of(List<String> words, Map<String, String> all, ImageVolumes volumes) {
     Map<String, String> environment = new HashMap<>(all);
     environment
         .entrySet()
         .removeIf(
             one -> one.getValue().isEmpty() || SERVICE_VARIABLE.matcher(one.toString()).matches());
     return switch (product(words, environment)) {
-      case ETCD -> etcd(flags(words), environment);
+      case ETCD -> etcd(flags(words), environment, volumes).checked(volumes, ETCD_DIRECTORIES);
       case REDIS ->
-          withTrimaranDialect(RedisImage.read(!words.isEmpty(), flags(words), environment), all);
-      case KURRENTDB -> withTrimaranDialect(KurrentImage.read(words, environment), all);
+          withTrimaranDialect(RedisImage.read(words, flags(words), environment, volumes), all)
+              .checked(volumes, RedisImage.DIRECTORIES);
+      case KURRENTDB ->
+          withTrimaranDialect(KurrentImage.read(words, environment, volumes), all)
+              .checked(volumes, KurrentImage.DIRECTORIES);
       case TRIMARAN -> {
         var given = ResolvedSettings.of(Dialect.TRIMARAN, flags(words), all);
         var options = new ImageOptions();
         options.set(Setting.DATA_DIR, "/data");
-        yield new ImageSettings(Dialect.TRIMARAN, mergeAsDefaults(given, options));
+        yield new ImageSettings(Dialect.TRIMARAN, mergeAsDefaults(given, options))
+            .checked(volumes, List.of());
       }
     };
+  }
+
+  /** Returns the directory of the node's data. */
+  public String directory() {
+    String cache = settings.text(Setting.CACHE_DIR);
+    return settings.text(Setting.ROLES).equals("cache") && !cache.isEmpty()
+        ? cache
+        : settings.text(Setting.DATA_DIR);
+  }
+
+  private ImageSettings checked(ImageVolumes volumes, List<String> directories) {
+    List<String> warnings = new ArrayList<>(settings.warnings());
+    warnings.addAll(volumes.warnings(directory(), directories));
+    return new ImageSettings(
+        dialect, new ResolvedSettings(settings.dialect(), settings.values(), warnings));
   }
 
   private static List<String> flags(List<String> words) {
@@ -137,7 +163,8 @@ public record ImageSettings(Dialect dialect, ResolvedSettings settings) {
    * loopback. If {@code ALLOW_NONE_AUTHENTICATION} is enabled or a root password is set, it listens
    * on every interface, as Bitnami's etcd image does.
    */
-  private static ImageSettings etcd(List<String> flags, Map<String, String> environment) {
+  private static ImageSettings etcd(
+      List<String> flags, Map<String, String> environment, ImageVolumes volumes) {
     var options = new ImageOptions();
     for (String name : List.of(ROOT_PASSWORD, ROOT_PASSWORD + "_FILE", NO_AUTHENTICATION)) {
       String text = environment.remove(name);
@@ -150,7 +177,8 @@ public record ImageSettings(Dialect dialect, ResolvedSettings settings) {
     boolean bitnami =
         options.isOn(false, NO_AUTHENTICATION)
             || options.take(ROOT_PASSWORD, ROOT_PASSWORD + "_FILE").isPresent();
-    options.set(Setting.DATA_DIR, bitnami ? "/bitnami/etcd/data" : "/data");
+    String usual = ETCD_DIRECTORIES.get(bitnami ? 1 : 0);
+    options.set(Setting.DATA_DIR, volumes.choose(usual, usual, ETCD_DIRECTORIES));
     if (bitnami) {
       options.set(Setting.CLIENT_LISTEN, "http://0.0.0.0:2379");
       options.set(Setting.CLIENT_ADVERTISE, "127.0.0.1:2379");

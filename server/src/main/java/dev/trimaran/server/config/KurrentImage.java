@@ -28,6 +28,7 @@ final class KurrentImage {
 
   static final String PREFIX = "KURRENTDB_";
   static final String OLD_PREFIX = "EVENTSTORE_";
+  static final List<String> DIRECTORIES = List.of("/var/lib/kurrentdb", "/var/lib/eventstore");
 
   private static final Pattern CERTIFICATE_FILE = Pattern.compile(".*\\.(crt|cert|cer|pem)");
 
@@ -35,7 +36,8 @@ final class KurrentImage {
 
   private KurrentImage() {}
 
-  static ImageOptions read(List<String> words, Map<String, String> environment) {
+  static ImageOptions read(
+      List<String> words, Map<String, String> environment, ImageVolumes volumes) {
     var image = new KurrentImage();
     ImageOptions options = image.options;
     options.addVariables(environment, OLD_PREFIX);
@@ -52,7 +54,8 @@ final class KurrentImage {
     }
     options.set(Setting.ROLES, "events");
     boolean old = environment.keySet().stream().anyMatch(name -> name.startsWith(OLD_PREFIX));
-    String directory = options.text(old ? "/var/lib/eventstore" : "/var/lib/kurrentdb", "DB");
+    String usual = DIRECTORIES.get(old ? 1 : 0);
+    String directory = options.text(volumes.choose(usual, usual, DIRECTORIES), "DB");
     options.set(Setting.DATA_DIR, directory + "/trimaran");
     image.configureSecurity();
     image.configureAddresses(environment.getOrDefault("HOSTNAME", "127.0.0.1"));

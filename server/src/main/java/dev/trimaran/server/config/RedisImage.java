@@ -1,5 +1,6 @@
 package dev.trimaran.server.config;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -15,6 +16,7 @@ final class RedisImage {
 
   static final String PREFIX = "REDIS_";
   static final String NO_PASSWORD = "ALLOW_EMPTY_PASSWORD";
+  static final List<String> DIRECTORIES = List.of("/data", "/bitnami/redis/data");
 
   /**
    * Matches the beginning of common Redis flags, including flags that Trimaran does not support.
@@ -27,25 +29,20 @@ final class RedisImage {
 
   private final ImageOptions options = new ImageOptions();
 
-  /**
-   * Whether to use the defaults of Bitnami's image, which differ from the defaults of the official
-   * Redis images. Bitnami's image is assumed if the container has no command and no {@code
-   * REDIS_ARGS}.
-   */
-  private final boolean bitnami;
-
-  private RedisImage(boolean bitnami) {
-    this.bitnami = bitnami;
-  }
+  private RedisImage() {}
 
   /**
    * Reads the options of a Redis container.
    *
-   * @param hasCommand whether the container was given {@code redis-server}, flags, or both
+   * @param words the container's command
+   * @param flags the command without {@code redis-server}
    */
   static ImageOptions read(
-      boolean hasCommand, List<String> flags, Map<String, String> environment) {
-    var image = new RedisImage(!hasCommand && !environment.containsKey("REDIS_ARGS"));
+      List<String> words,
+      List<String> flags,
+      Map<String, String> environment,
+      ImageVolumes volumes) {
+    var image = new RedisImage();
     ImageOptions options = image.options;
     options.addVariables(environment, PREFIX);
     String open = environment.get(NO_PASSWORD);
@@ -61,6 +58,12 @@ final class RedisImage {
     }
     image.rejectUnsupported();
     image.configureAccess();
+    // Bitnami's image has other defaults than the official images.
+    boolean bitnami =
+        words.size() == flags.size()
+            && !environment.containsKey("REDIS_ARGS")
+            && (open != null || environment.keySet().stream().anyMatch(n -> n.startsWith(PREFIX)));
+    image.configureDirectory(volumes, bitnami, bitnami && words.isEmpty());
     image.configureStorage();
     for (SettingSource unknown : options.unused()) {
       if (unknown instanceof SettingSource.Flag) {
@@ -161,12 +164,25 @@ final class RedisImage {
     options.copy(setting, names);
   }
 
-  private void configureStorage() {
-    String directory = options.text(bitnami ? "/bitnami/redis/data" : "/data", "dir", "DATA_DIR");
+  /** Release 0.7.0 used Bitnami's defaults only without flags, and its data keeps its defaults. */
+  private void configureDirectory(ImageVolumes volumes, boolean bitnami, boolean wasBitnami) {
+    String released = DIRECTORIES.get(wasBitnami ? 1 : 0);
+    String chosen = volumes.choose(released, DIRECTORIES.get(bitnami ? 1 : 0), DIRECTORIES);
+    String directory = options.text(chosen, "dir", "DATA_DIR");
     options.set(Setting.CACHE_DIR, directory); // the directory that holds Redis's dump.rdb
     options.set(Setting.DATA_DIR, directory + "/trimaran");
-    boolean appendOnly = options.isOn(bitnami, "appendonly", "AOF_ENABLED");
+    // A later release may have chosen the same directory because it is on a volume, with a log.
+    String used = Path.of(directory).toAbsolutePath().toString();
+    boolean isWithoutLog =
+        !wasBitnami
+            && (directory.equals(released) || !directory.equals(chosen))
+            && volumes.hasFile(used, ".*")
+            && !volumes.hasFile(used, "cache-.*\\.log");
+    boolean appendOnly = options.isOn(bitnami && !isWithoutLog, "appendonly", "AOF_ENABLED");
     options.set(Setting.CACHE_APPEND_ONLY, Boolean.toString(appendOnly));
+  }
+
+  private void configureStorage() {
     options
         .take("RDB_POLICY")
         .ifPresent(points -> options.set(Setting.CACHE_SAVE, points.text().replace('#', ' ')));

@@ -261,7 +261,7 @@ public final class KvServer implements AutoCloseable {
           plan.heapBytes() >> 20,
           Hosting.isGuest()
               ? "raise the memory budget"
-              : "enlarge the heap with TRIMARAN_JAVA_OPTS=-Xmx...");
+              : "raise the container's memory limit, or enlarge the heap with TRIMARAN_JAVA_OPTS=-Xmx...");
     }
     return Math.min(quota, heapShare);
   }

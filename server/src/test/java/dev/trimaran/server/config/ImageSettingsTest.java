@@ -14,6 +14,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,13 +27,19 @@ class ImageSettingsTest {
    * @param variables {@code NAME=value} pairs, separated by semicolons
    */
   private static ImageSettings image(String command, String variables) {
+    return image(command, variables, Path.of("missing"));
+  }
+
+  private static ImageSettings image(String command, String variables, Path root) {
     Map<String, String> environment = new HashMap<>();
     for (String variable : variables.isEmpty() ? new String[0] : variables.split(";", -1)) {
       String[] parts = variable.split("=", 2);
       environment.put(parts[0], parts[1]);
     }
     return ImageSettings.of(
-        command.isEmpty() ? List.of() : List.of(command.split(" ", -1)), environment);
+        command.isEmpty() ? List.of() : List.of(command.split(" ", -1)),
+        environment,
+        new ImageVolumes(root));
   }
 
   private static ServerConfig config(String command, String variables) {
@@ -67,7 +75,7 @@ class ImageSettingsTest {
           redis-server --maxmemory 1mb|REDIS_PASSWORD=p|CACHE_MAX_MEMORY_POLICY|noeviction
           redis-server|REDIS_PASSWORD=p|CACHE_DIR|/data
           --appendonly yes|REDIS_PASSWORD=p|CACHE_APPEND_ONLY|true
-          --appendonly yes|ALLOW_EMPTY_PASSWORD=yes|CACHE_DIR|/data
+          --appendonly yes|ALLOW_EMPTY_PASSWORD=yes|CACHE_DIR|/bitnami/redis/data
           --maxmemory 1mb --protected-mode no|''|CACHE_MAX_MEMORY|1mb
           --save 900 1 --save 60 5|REDIS_PASSWORD=p|CACHE_SAVE|900 1 60 5
           valkey-server --port 7000|REDIS_PASSWORD=p|CACHE_LISTEN|0.0.0.0:7000
@@ -156,6 +164,57 @@ class ImageSettingsTest {
     assertThat(peers.names()).containsExactly("CN:eventstoredb-node");
     // Release 0.2.0 ran such a cluster with this setting, and does not support TLS between peers.
     assertThat(config("", secure + ";TRIMARAN_INSECURE_BIND=true").security().peers()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the image has Linux's paths")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          --port 1|REDIS_PASSWORD=p|/bitnami|''|/bitnami/redis/data|true|''
+          --port 1|REDIS_PASSWORD=p|/data|''|/data|true|''
+          --port 1|REDIS_PASSWORD=p|/data|data/cache-1.log|/data|true|''
+          --port 1|REDIS_PASSWORD=p|/data|data/cache-1.snapshot|/data|false|''
+          --port 1|REDIS_PASSWORD=p|/data /bitnami|data/a bitnami/redis/data/a|/data|false|has data
+          ''|REDIS_PASSWORD=p|/data|data/cache-1.snapshot|/data|true|''
+          ''|REDIS_PASSWORD=p|/data /bitnami|data/a|/bitnami/redis/data|true|/data has data
+          ''|REDIS_PASSWORD=p|''|''|/bitnami/redis/data|true|not on a volume
+          --dir /other|REDIS_PASSWORD=p|/data|other/a|/other|false|/other is not on a volume
+          redis-server|REDIS_PASSWORD=p|/bitnami|''|/bitnami/redis/data|false|''
+          --port 1|''|/data /bitnami|''|/data|false|''
+          ''|ETCD_NAME=a|/bitnami/etcd|''|/bitnami/etcd/data|false|''
+          ''|ALLOW_NONE_AUTHENTICATION=yes|/data|''|/data|false|''
+          --insecure|''|/var/lib/eventstore|''|/var/lib/eventstore/trimaran|false|''
+          ''|EVENTSTORE_INSECURE=true|/var/lib/kurrentdb|''|/var/lib/kurrentdb/trimaran|false|''
+          server|''|/bitnami|''|/data|false|/data is not on a volume
+          """)
+  void dataLandsOnTheVolume(
+      String command,
+      String variables,
+      String volumes,
+      String files,
+      String directory,
+      String appendOnly,
+      String warning,
+      @TempDir Path root)
+      throws IOException {
+    var mounts = new StringBuilder("1 0 0:1 / / rw - overlay overlay rw\n");
+    for (String volume : volumes.isEmpty() ? new String[0] : volumes.split(" ", -1)) {
+      mounts.append("2 1 0:2 /v " + volume + " rw - ext4 /dev/a rw\n");
+    }
+    Files.writeString(
+        Files.createDirectories(root.resolve("proc/self")).resolve("mountinfo"), mounts);
+    for (String file : files.isEmpty() ? new String[0] : files.split(" ", -1)) {
+      Files.createDirectories(root.resolve(file).getParent());
+      Files.createFile(root.resolve(file));
+    }
+    ImageSettings image = image(command, variables, root);
+    assertThat(image.directory()).isEqualTo(directory);
+    assertThat(image.settings().text(Setting.CACHE_APPEND_ONLY)).isEqualTo(appendOnly);
+    assertThat(image.settings().warnings())
+        .hasSize(warning.isEmpty() ? 0 : 1)
+        .allMatch(text -> text.contains(warning));
   }
 
   @Test

@@ -18,7 +18,8 @@ import java.util.Map;
  * <p>The JVM decodes arguments with the locale's encoding. Cron jobs and minimal containers use the
  * C locale, in which every non-ASCII byte becomes U+FFFD. Linux keeps the original bytes in {@code
  * /proc/self/cmdline}, so this class reads that file and decodes the arguments as UTF-8. An
- * argument that is not valid UTF-8 is rejected.
+ * argument that is not valid UTF-8 is rejected. On Windows, the launcher passes the command line in
+ * the environment variable that the property {@code trimaran.arguments} names.
  */
 public final class CommandLineText {
 
@@ -34,7 +35,44 @@ public final class CommandLineText {
    * @throws IllegalArgumentException if the original text of an argument cannot be recovered
    */
   public static String[] arguments(String[] decoded) {
-    return arguments(decoded, COMMAND_LINE);
+    String variable = System.getProperty("trimaran.arguments");
+    String typed = variable == null ? null : System.getenv(variable);
+    return typed == null ? arguments(decoded, COMMAND_LINE) : splitAsOnWindows(typed);
+  }
+
+  /** Splits a command line by the rules of Microsoft's C runtime. */
+  static String[] splitAsOnWindows(String line) {
+    List<String> words = new ArrayList<>();
+    var word = new StringBuilder();
+    boolean isStarted = false;
+    boolean isQuoted = false;
+    int backslashes = 0;
+    for (int i = 0; i <= line.length(); i++) {
+      char c = i < line.length() ? line.charAt(i) : ' ';
+      if (i == line.length() || (!isQuoted && (c == ' ' || c == '\t'))) {
+        if (isStarted) {
+          words.add(word.toString());
+        }
+        word.setLength(0);
+        isStarted = false;
+      } else if (c == '"') {
+        // Before a quote, two backslashes stand for one, and a remaining one escapes the quote.
+        word.setLength(word.length() - (backslashes + 1) / 2);
+        if (backslashes % 2 == 1) {
+          word.append(c);
+        } else if (isQuoted && line.startsWith("\"\"", i)) {
+          word.append(line.charAt(++i));
+        } else {
+          isQuoted = !isQuoted;
+        }
+        isStarted = true;
+      } else {
+        word.append(c);
+        isStarted = true;
+      }
+      backslashes = c == '\\' ? backslashes + 1 : 0;
+    }
+    return words.toArray(String[]::new);
   }
 
   static String[] arguments(String[] decoded, Path commandLine) {

@@ -40,6 +40,15 @@ class CommandLineTextTest {
   }
 
   @Test
+  void splitsAWindowsCommandLineWithoutExpandingIt() {
+    String line =
+        "put  東京 a* \"\" \"a b\"c \"{\\\"n\\\":1}\" C:\\a\\ \"C:\\b\\\\\" \"x\"\"y\" \"open ";
+    assertThat(CommandLineText.splitAsOnWindows(line))
+        .containsExactly(
+            "put", "東京", "a*", "", "a bc", "{\"n\":1}", "C:\\a\\", "C:\\b\\", "x\"y", "open ");
+  }
+
+  @Test
   void rejectsAnArgumentThatIsNotUtf8() throws IOException {
     String[] decoded = decoded(ISO_8859_1, "put", "é");
     assertThatThrownBy(() -> CommandLineText.arguments(decoded, directory.resolve("cmdline")))

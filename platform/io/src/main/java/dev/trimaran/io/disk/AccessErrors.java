@@ -58,7 +58,7 @@ final class AccessErrors {
     while (!Files.exists(blockingPath) && blockingPath.getParent() != null) {
       blockingPath = blockingPath.getParent();
     }
-    String user = System.getProperty("user.name", "?");
+    String user = System.getProperty("user.name", "?") + userId();
     String facts =
         "permission denied. This process runs as user %s, and %s belongs to %s. "
             .formatted(user, blockingPath, owner(blockingPath));
@@ -69,6 +69,15 @@ final class AccessErrors {
     return facts
         + "Run the process as the owner of the files, or give this user read and write access to"
         + " everything in %s (chown -R, then chmod -R u+rwX)".formatted(root);
+  }
+
+  /** A container's users have other names on its host. */
+  private static String userId() {
+    try {
+      return " (ID " + Files.getAttribute(Path.of("/proc/self"), "unix:uid") + ")";
+    } catch (IOException | UnsupportedOperationException e) {
+      return "";
+    }
   }
 
   private static String owner(Path file) {

@@ -62,7 +62,7 @@ final class EntryMemory {
     if (configured > heap.forEntries()) {
       LOG.warn(
           "maxmemory is {} MB, but the heap has room for only {} MB of entries, so that lower limit"
-              + " applies; give the JVM a larger heap (-Xmx)",
+              + " applies; raise the container's memory limit, or the heap size (-Xmx)",
           configured >> 20,
           heap.forEntries() >> 20);
     }
@@ -86,8 +86,8 @@ final class EntryMemory {
     boolean nearlyFull = databases.usedBytes() > max / 100 * 98;
     if (nearlyFull && !full) {
       LOG.warn(
-          "entries have filled their share of the heap ({} MB), so under the policy {}, {}; give"
-              + " the JVM a larger heap (-Xmx)",
+          "entries have filled their share of the heap ({} MB), so under the policy {}, {}; raise"
+              + " the container's memory limit, or the heap size (-Xmx)",
           max >> 20,
           databases.policy().text(),
           effectOfLimit());
