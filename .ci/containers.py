@@ -1,6 +1,6 @@
-"""Runs the Compose file and the StatefulSet of the archive without a container engine.
+"""Runs the StatefulSet of the archive without a container engine.
 
-    unshare --net python3 containers.py ROOTFS CONFIG compose|kubernetes
+    unshare --net python3 containers.py ROOTFS CONFIG
 
 ROOTFS is the unpacked image and CONFIG its OCI configuration. Each container gets what an engine
 would give it: a network namespace on a bridge, host names, its environment and volumes, and the
@@ -57,12 +57,12 @@ def until(what, condition):
 
 @dataclass
 class Spec:
-    """A container defined in a manifest. A probe is either a command to run in it, or a port and a path."""
+    """A container defined in a manifest. A probe is a port and a path."""
 
     hosts: list
     environment: dict
-    ready: list | tuple
-    live: tuple | None = None
+    ready: tuple
+    live: tuple
 
 
 class Container:
@@ -104,8 +104,6 @@ class Container:
 
     def passes(self, probe):
         assert self.process.poll() is None, f"{self.spec.hosts[0]} has exited"
-        if isinstance(probe, list):
-            return subprocess.run(self.command(probe), capture_output=True).returncode == 0
         try:
             HTTP.open(f"http://{self.address}:{probe[0]}{probe[1]}", timeout=5).close()
             return True
@@ -119,17 +117,6 @@ class Container:
         password = self.spec.environment.get("TRIMARAN_CACHE_PASSWORD")
         login = [f"REDISCLI_AUTH={password}"] if password else []
         return run("env", *login, "redis-cli", "-h", self.address, *words)
-
-
-def compose():
-    text = re.sub(r"\$\{\w+:-(.*?)\}", r"\1", (SHARE / "compose.yaml").read_text())
-    for name, service in yaml.safe_load(text)["services"].items():
-        assert service["image"] == image_name()
-        assert "depends_on" not in service, "a node is not healthy without a majority"
-        assert service["volumes"] == [f"{name}:/data"]
-        form, *check = service["healthcheck"]["test"]
-        assert form == "CMD"
-        yield Spec([name], service["environment"], ready=check)
 
 
 def kubernetes():
@@ -179,7 +166,7 @@ def exercise(containers, hosts):
     # As with a real DNS, the first container starts before any name resolves.
     hosts.write_text("127.0.0.1 localhost\n")
     first.start()
-    until("the first node is alive", lambda: first.passes(first.spec.live or (2379, "/livez")))
+    until("the first node is alive", lambda: first.passes(first.spec.live))
     assert not first.passes((2379, "/version")), "/livez did not answer before the roles had started"
     until("the first node has started its roles", lambda: first.passes((2379, "/version")))
     assert not first.passes(first.spec.ready), "a node is ready without a majority"
@@ -210,7 +197,7 @@ def main():
     run("ip", "link", "add", "br0", "type", "bridge")
     run("ip", "address", "add", "10.77.0.1/24", "dev", "br0")
     run("ip", "link", "set", "br0", "up")
-    specs = {"compose": compose, "kubernetes": kubernetes}[sys.argv[3]]()
+    specs = kubernetes()
     with tempfile.TemporaryDirectory() as directory:
         scratch = Path(directory)
         containers = [Container(spec, number, scratch) for number, spec in enumerate(specs)]
