@@ -2,6 +2,8 @@ package dev.trimaran.learn;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.base.file.CommandLineText;
+import dev.trimaran.base.file.Platform;
 import dev.trimaran.learn.project.LearnException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -44,7 +46,8 @@ public final class Main {
 
   private Main() {}
 
-  public static void main(String[] args) {
+  public static void main(String[] decoded) {
+    String[] args = Platform.isWindows() ? CommandLineText.arguments(decoded) : decoded;
     var out = new PrintWriter(System.out, true, UTF_8);
     var err = new PrintWriter(System.err, true, UTF_8);
     // Discard System.out and System.err, because a thread that is stuck in the learner's code could
