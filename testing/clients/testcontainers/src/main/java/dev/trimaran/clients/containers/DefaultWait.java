@@ -1,3 +1,5 @@
+package dev.trimaran.clients.containers;
+
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
