@@ -256,7 +256,7 @@ public final class ClientConnection extends ChannelDuplexHandler {
   /**
    * Returns the number of bytes that the socket has accepted, with an error of one write buffer.
    */
-  private long sentBytes() {
+  long sentBytes() {
     return writtenBytes - channel.bytesBeforeWritable();
   }
 

@@ -27,6 +27,8 @@ public final class UnreadResponse implements Holder {
 
   private final Http2Admission transport;
   private final GrpcRequest request;
+  private long lastSentBytes;
+  private long bytesWhileQueued;
 
   private UnreadResponse(Http2Admission transport, GrpcRequest request) {
     this.transport = transport;
@@ -67,10 +69,19 @@ public final class UnreadResponse implements Holder {
         : Http2Admission.CALL_BYTES + transport.connection().unsentBytes();
   }
 
+  /**
+   * The streams of a connection take turns, which can take long if a slow client has many of them.
+   * While the stream's own window is open, the data of the other streams therefore counts too.
+   */
   @Override
-  public long progress() {
-    return request.grantedBytes
-        - transport.handler.encoder().flowController().windowSize(request.stream);
+  public synchronized long progress() {
+    int window = transport.handler.encoder().flowController().windowSize(request.stream);
+    long sentBytes = transport.connection().sentBytes();
+    if (window > 0) {
+      bytesWhileQueued += sentBytes - lastSentBytes;
+    }
+    lastSentBytes = sentBytes;
+    return request.grantedBytes - window + bytesWhileQueued;
   }
 
   @Override

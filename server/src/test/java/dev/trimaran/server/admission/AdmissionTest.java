@@ -40,11 +40,13 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
-import io.grpc.Status;
 import io.grpc.Status.Code;
+import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +66,7 @@ class AdmissionTest {
   private static final String PUT = "etcdserverpb.KV/Put";
   private static final String TXN = "etcdserverpb.KV/Txn";
   private static final String RANGE = "etcdserverpb.KV/Range";
+  private static final String DELETE = "etcdserverpb.KV/DeleteRange";
   private static final String RANGE_STREAM = "etcdserverpb.KV/RangeStream";
   private static final String WATCH = "etcdserverpb.Watch/Watch";
   private static final String RENEW = "etcdserverpb.Lease/LeaseKeepAlive";
@@ -71,6 +74,8 @@ class AdmissionTest {
   private static final byte[] EMPTY = RawHttp2.message(new byte[0]);
   private static final PutRequest LARGE =
       PutRequest.newBuilder().setValue(ByteString.copyFrom(new byte[1_000_000])).build();
+  private static final PutRequest MEDIUM =
+      PutRequest.newBuilder().setValue(ByteString.copyFrom(new byte[50_000])).build();
 
   private final MemoryAccount memory =
       new MemoryAccount(new MemoryPlan(16 << 20, 16 << 20, 0, 0, 8 << 20, 4 << 20));
@@ -105,8 +110,8 @@ class AdmissionTest {
   }
 
   /**
-   * Ranges get a large reply, watches and streamed ranges get endless replies, and others a small
-   * one.
+   * Ranges get a large reply, deletions a medium one, watches and streamed ranges get endless
+   * replies, and others a small one.
    */
   private ServerCall.Listener<Message> serve(ServerCall<Message, Message> call) {
     String name = call.getMethodDescriptor().getFullMethodName();
@@ -122,7 +127,12 @@ class AdmissionTest {
           hasStarted = true;
           call.sendHeaders(new Metadata());
         }
-        call.sendMessage(name.equals(RANGE) ? LARGE : PutRequest.getDefaultInstance());
+        call.sendMessage(
+            switch (name) {
+              case RANGE -> LARGE;
+              case DELETE -> MEDIUM;
+              default -> PutRequest.getDefaultInstance();
+            });
         call.request(1);
         onReady();
       }
@@ -482,6 +492,23 @@ class AdmissionTest {
     keep(RawClient.withFrames(port)).send(Frames.call(1, WATCH, "", new byte[0]));
     assertThat(keep(new RawHttp2(port)).call(RANGE, EMPTY).getDescription()).isEqualTo("reset");
     Await.until("both calls have ended", () -> requests.get() == 2 && used(Purpose.REQUESTS) == 0);
+  }
+
+  @Test
+  void keepsRepliesThatWaitForTheirTurnOnASlowConnection() throws IOException {
+    RawHttp2 grpc = keep(new RawHttp2(port));
+    for (int i = 0; i < 90; i++) {
+      grpc.finishAtOnce(grpc.open(DELETE), EMPTY);
+    }
+    Await.until("the calls have started", () -> requests.get() == 90);
+    exhaust(Purpose.SEND_BUFFERS);
+    byte[] oneFrame = ByteBuffer.allocate(4).putInt(16 << 10).array();
+    for (int turn = 0; turn < 55; turn++) {
+      grpc.socket.send(RawHttp2.frame(Http2FrameTypes.WINDOW_UPDATE, 0, 0, oneFrame));
+      grpc.sync();
+      Await.pause(Duration.ofMillis(100));
+    }
+    assertThat(grpc.resets).isEmpty();
   }
 
   @Test
