@@ -229,7 +229,7 @@
         <artifactId>jackson-databind</artifactId>
         <version>3.1.10</version>
       </dependency>
-      <!-- Tests of Kotlin classes in maps -->
+      <!-- Tests of Kotlin classes in maps and events -->
       <dependency>
         <groupId>tools.jackson.module</groupId>
         <artifactId>jackson-module-kotlin</artifactId>

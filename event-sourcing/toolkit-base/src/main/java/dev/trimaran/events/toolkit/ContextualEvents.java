@@ -5,6 +5,7 @@ import dev.trimaran.events.toolkit.context.MetadataSource;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
+import dev.trimaran.events.toolkit.serialization.ValueMapper;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -43,6 +44,11 @@ record ContextualEvents(
   @Override
   public Map<String, String> conversions() {
     return events.conversions();
+  }
+
+  @Override
+  public ValueMapper valueMapper() {
+    return events.valueMapper();
   }
 
   @Override

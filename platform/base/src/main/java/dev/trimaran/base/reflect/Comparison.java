@@ -45,6 +45,11 @@ public final class Comparison {
       return Modifier.isTransient(field.getModifiers());
     }
 
+    /** Returns whether a sorted or linked set or map must keep its order. */
+    default boolean comparesOrder() {
+      return true;
+    }
+
     /** Returns the object to compare in place of a proxy or a wrapper. */
     default Object unwrap(Object value) {
       return value;
@@ -216,7 +221,7 @@ public final class Comparison {
             inAnyOrder(first.subList(i, first.size()), second.subList(i, first.size()));
         return unmatched != null
             ? unmatched
-            : unless(!Containers.isOrdered(written), written, read);
+            : unless(!rules.comparesOrder() || !Containers.isOrdered(written), written, read);
       }
       found = found != null ? found : compare(first.get(i).value, second.get(i).value);
       if (found != null) {

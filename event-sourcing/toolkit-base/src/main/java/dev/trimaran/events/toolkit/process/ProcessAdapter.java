@@ -5,7 +5,7 @@ import dev.trimaran.events.toolkit.decider.ConflictException;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
-import dev.trimaran.events.toolkit.serialization.JsonEvents;
+import dev.trimaran.events.toolkit.serialization.ProcessValues;
 import dev.trimaran.events.toolkit.worker.CallMonitor;
 import dev.trimaran.events.toolkit.worker.Worker;
 import dev.trimaran.events.toolkit.worker.WorkerClock;
@@ -70,7 +70,7 @@ final class ProcessAdapter<S, E> extends LogAdapter {
 
   private final Setup<S, E> setup;
   private final ProcessDefinition<S, E> definition;
-  private final JsonEvents json;
+  private final ProcessValues json;
   private final ProcessReports reports;
   private volatile @Nullable Worker worker;
 
@@ -84,7 +84,7 @@ final class ProcessAdapter<S, E> extends LogAdapter {
         setup.listeners());
     this.setup = setup;
     this.definition = setup.definition();
-    this.json = definition.json();
+    this.json = definition.json(setup.events().valueMapper());
     this.reports =
         new ProcessReports(
             definition.name(),

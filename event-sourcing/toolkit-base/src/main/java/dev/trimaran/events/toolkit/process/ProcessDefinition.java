@@ -5,6 +5,8 @@ import dev.trimaran.events.toolkit.decider.Decider;
 import dev.trimaran.events.toolkit.limits.HiddenTypes;
 import dev.trimaran.events.toolkit.log.Timeouts;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
+import dev.trimaran.events.toolkit.serialization.ProcessValues;
+import dev.trimaran.events.toolkit.serialization.ValueMapper;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,11 +32,11 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>A command's events are written exactly once, even after a retry or a reset. A command that was
- * rejected or produced no events can run again after a crash or a failover. Any exception from the
- * command's decider is a rejection, even if it reports a failed call to another service; only a
- * programming error makes the process stuck. If the process throws on {@code Refused}, a retry
- * delivers the same rejection. With personal data, the rejection is not stored, so a retry after a
- * restart executes the command again.
+ * rejected or produced no events can run again after a crash or a failover. Any runtime exception
+ * from the command's decider is a rejection, even if it reports a failed call to another service;
+ * only a programming error makes the process stuck. If the process throws on {@code Refused}, a
+ * retry delivers the same rejection. With personal data, the rejection is not stored, so a retry
+ * after a restart executes the command again.
  *
  * <p>A deadline can overtake an event only if the application's clock is ahead of the log's, or if
  * the event's commit spans the deadline.
@@ -303,12 +305,10 @@ public final class ProcessDefinition<S, E> {
   }
 
   /** Returns the serializer for commands and facts. */
-  JsonEvents json() {
+  ProcessValues json(ValueMapper application) {
     List<Class<?>> classes = new ArrayList<>(deciders.keySet());
     classes.addAll(facts);
-    JsonEvents json = typeChanges.apply(JsonEvents.of(classes.toArray(Class<?>[]::new)));
-    var unused = json.conversions(); // Throws if two classes have the same type name.
-    return json;
+    return new ProcessValues(classes, typeChanges, application);
   }
 
   boolean declaresSubject(Object value) {

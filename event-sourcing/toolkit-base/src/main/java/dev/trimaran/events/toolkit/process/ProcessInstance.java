@@ -6,7 +6,7 @@ import dev.trimaran.events.toolkit.limits.SubjectMetadata;
 import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.process.StepLog.RecordedStep;
-import dev.trimaran.events.toolkit.serialization.JsonEvents;
+import dev.trimaran.events.toolkit.serialization.ProcessValues;
 import dev.trimaran.events.toolkit.serialization.VersionedEvent;
 import dev.trimaran.events.toolkit.worker.CallMonitor;
 import dev.trimaran.events.toolkit.worker.ProcessLimitException;
@@ -35,7 +35,7 @@ final class ProcessInstance<S, E> {
   private static final int INSTANCE_BYTES = 1_500;
 
   private final ProcessDefinition<S, E> definition;
-  private final JsonEvents json;
+  private final ProcessValues json;
   private final StepHistory history;
   private final ProcessReports reports;
 
@@ -47,7 +47,7 @@ final class ProcessInstance<S, E> {
 
   ProcessInstance(
       ProcessDefinition<S, E> definition,
-      JsonEvents json,
+      ProcessValues json,
       StepHistory history,
       ProcessReports reports) {
     this.definition = definition;
@@ -152,7 +152,7 @@ final class ProcessInstance<S, E> {
     }
     Map<String, String> types = new TreeMap<>();
     for (Object value : values) {
-      ProposedEvent written = json.write(new UUID(0, 0), value, EventContext.NONE);
+      ProposedEvent written = json.writerOf(value).write(new UUID(0, 0), value, EventContext.NONE);
       String subject = SubjectMetadata.subjectOfNew(written.metadata());
       if (subject != null) {
         types.putIfAbsent(subject, written.type());

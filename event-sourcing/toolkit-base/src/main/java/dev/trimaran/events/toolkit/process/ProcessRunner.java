@@ -7,7 +7,7 @@ import dev.trimaran.events.toolkit.decider.Decision;
 import dev.trimaran.events.toolkit.limits.EventIds;
 import dev.trimaran.events.toolkit.process.OpenCommands.Executed;
 import dev.trimaran.events.toolkit.process.StepLog.RecordedStep;
-import dev.trimaran.events.toolkit.serialization.JsonEvents;
+import dev.trimaran.events.toolkit.serialization.ProcessValues;
 import dev.trimaran.events.toolkit.worker.CallMonitor;
 import dev.trimaran.events.toolkit.worker.ProcessLimitException;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ final class ProcessRunner<S, E> {
   private final ProcessInstance<S, E> instance;
   private final StepHistory history;
   private final ProcessDefinition<S, E> definition;
-  private final JsonEvents json;
+  private final ProcessValues json;
   private final CommandHandler handler;
   private final OwnWrites writes;
   private final OpenCommands open;
@@ -56,7 +56,7 @@ final class ProcessRunner<S, E> {
   ProcessRunner(
       ProcessInstance<S, E> instance,
       ProcessDefinition<S, E> definition,
-      JsonEvents json,
+      ProcessValues json,
       CommandHandler handler,
       OwnWrites writes,
       OpenCommands open,

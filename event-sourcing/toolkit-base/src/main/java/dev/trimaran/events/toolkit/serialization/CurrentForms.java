@@ -31,7 +31,7 @@ public final class CurrentForms {
   public CurrentForms(JsonEvents events) {
     this.events = events;
     this.upcasters = events.upcasters();
-    this.mapper = events.mapper();
+    this.mapper = events.valueMapper().mapper();
   }
 
   /**

@@ -47,6 +47,14 @@ public interface EventSerializer {
     return Map.of();
   }
 
+  /**
+   * Returns the mapper for snapshots, and for the commands and facts of processes. A serializer
+   * that wraps a {@link JsonEvents} should delegate this method.
+   */
+  default ValueMapper valueMapper() {
+    return ValueMapper.DEFAULT;
+  }
+
   /** Returns the context in which an event was written. */
   EventContext contextOf(RecordedEvent event);
 

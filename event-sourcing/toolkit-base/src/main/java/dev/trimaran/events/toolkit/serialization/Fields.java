@@ -1,8 +1,10 @@
 package dev.trimaran.events.toolkit.serialization;
 
 import java.lang.annotation.Annotation;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,16 @@ record Fields(Set<String> all, Set<String> primitives, Set<String> requiredRefer
   /** Returns the fields that the mapper writes for a class. */
   static Fields of(JsonMapper mapper, Class<?> type) {
     var fields = new Fields(new HashSet<>(), new HashSet<>(), new HashSet<>());
+    properties(mapper, type).forEach(property -> fields.add(property, mapper));
+    if (type.isRecord() && !fields.all.isEmpty()) {
+      RecordNames.legacyGetterFields(type).forEach(fields.all::add);
+    }
+    return fields;
+  }
+
+  /** Returns the properties that the mapper writes, which are none for a custom serializer. */
+  static List<BeanProperty> properties(JsonMapper mapper, Class<?> type) {
+    List<BeanProperty> properties = new ArrayList<>();
     mapper.acceptJsonFormatVisitor(
         type,
         new JsonFormatVisitorWrapper.Base() {
@@ -38,20 +50,17 @@ record Fields(Set<String> all, Set<String> primitives, Set<String> requiredRefer
             return new JsonObjectFormatVisitor.Base(getContext()) {
               @Override
               public void property(BeanProperty property) {
-                fields.add(property, mapper);
+                properties.add(property);
               }
 
               @Override
               public void optionalProperty(BeanProperty property) {
-                fields.add(property, mapper);
+                properties.add(property);
               }
             };
           }
         });
-    if (type.isRecord() && !fields.all.isEmpty()) {
-      RecordNames.legacyGetterFields(type).forEach(fields.all::add);
-    }
-    return fields;
+    return properties;
   }
 
   private void add(BeanProperty property, JsonMapper mapper) {

@@ -44,11 +44,20 @@ import tools.jackson.databind.node.ObjectNode;
  * getTotal()} are ignored unless annotated with {@code JsonProperty}. JDK types use Jackson's
  * notation. If several applications share a store, use {@link #named} to give their event types
  * distinct names.
+ *
+ * <p>An event can also be a plain Java class or a Kotlin class. It stores its public fields, its
+ * getters, and each private field that has a constructor parameter or an accessor of the same name.
+ * These are read back as written, even if they are final or inherited. Jackson's Kotlin module is
+ * used if the application has it.
  */
 public final class JsonEvents implements EventSerializer {
 
   private record Tags(Map<Class<?>, Function<Object, List<String>>> functions, int version) {}
 
+  /** Holds a value whose JSON is not an object, such as a Kotlin value class, outside an event. */
+  private static final String WRAPPED = "$value";
+
+  private final ValueMapper values;
   private final JsonMapper mapper;
   private final EventTypes types;
   private final Tags tags;
@@ -62,13 +71,14 @@ public final class JsonEvents implements EventSerializer {
   private volatile @Nullable Map<String, String> conversions;
 
   private JsonEvents(
-      JsonMapper mapper,
+      ValueMapper values,
       EventTypes types,
       Tags tags,
       Map<Class<?>, Function<Object, @Nullable String>> subjects,
       Upcasters upcasters,
       boolean strict) {
-    this.mapper = mapper;
+    this.values = values;
+    this.mapper = values.base();
     this.types = types;
     this.tags = tags;
     this.subjects = subjects;
@@ -84,7 +94,7 @@ public final class JsonEvents implements EventSerializer {
    */
   public static JsonEvents of(Class<?>... events) {
     return new JsonEvents(
-        PlainJson.MAPPER,
+        ValueMapper.DEFAULT,
         EventTypes.of(List.of(events)),
         new Tags(Map.of(), 1),
         Map.of(),
@@ -106,7 +116,7 @@ public final class JsonEvents implements EventSerializer {
       updatedTags.put(each, value -> tagger.apply(event.cast(value)));
     }
     return new JsonEvents(
-        mapper, types, new Tags(updatedTags, tags.version), subjects, upcasters, strict);
+        values, types, new Tags(updatedTags, tags.version), subjects, upcasters, strict);
   }
 
   /**
@@ -135,7 +145,7 @@ public final class JsonEvents implements EventSerializer {
   public JsonEvents tagVersion(int version) {
     Checks.argument(version >= 1, "the tag version must be at least 1, but is " + version);
     return new JsonEvents(
-        mapper, types, new Tags(tags.functions, version), subjects, upcasters, strict);
+        values, types, new Tags(tags.functions, version), subjects, upcasters, strict);
   }
 
   @Override
@@ -154,7 +164,7 @@ public final class JsonEvents implements EventSerializer {
     for (Class<?> each : types.classesOf(event)) {
       updated.put(each, value -> subject.apply(event.cast(value)));
     }
-    return new JsonEvents(mapper, types, tags, updated, upcasters, strict);
+    return new JsonEvents(values, types, tags, updated, upcasters, strict);
   }
 
   /**
@@ -162,15 +172,36 @@ public final class JsonEvents implements EventSerializer {
    * name.
    */
   public JsonEvents named(Class<?> event, String type) {
-    return new JsonEvents(mapper, types.renamed(event, type), tags, subjects, upcasters, strict);
+    return new JsonEvents(values, types.renamed(event, type), tags, subjects, upcasters, strict);
   }
 
   /**
    * Returns a copy that uses a custom Jackson mapper. To keep the default JSON format, derive the
    * custom mapper from {@code mapper().rebuild()}.
+   *
+   * <p>The mapper writes all events. It writes a snapshot, or a command or fact of a process, only
+   * if the default mapper cannot store that value, so that release 0.7.0 can read the others. Each
+   * value is read with the mapper that wrote it.
    */
   public JsonEvents with(JsonMapper customMapper) {
-    return new JsonEvents(customMapper, types, tags, subjects, upcasters, strict);
+    return with(new ValueMapper(customMapper, false));
+  }
+
+  /**
+   * Like {@link #with}, but the mapper also writes all snapshots, commands and facts. Release 0.7.0
+   * cannot read those, so call this method only once no instance runs that release.
+   */
+  public JsonEvents writingAllValuesWith(JsonMapper customMapper) {
+    return with(new ValueMapper(customMapper, true));
+  }
+
+  JsonEvents with(ValueMapper custom) {
+    return new JsonEvents(custom, types, tags, subjects, upcasters, strict);
+  }
+
+  @Override
+  public ValueMapper valueMapper() {
+    return values;
   }
 
   /** Returns the mapper that converts records to and from JSON. */
@@ -287,11 +318,11 @@ public final class JsonEvents implements EventSerializer {
    * because state that is rebuilt without them may be wrong.
    */
   public JsonEvents ignoringUnknown() {
-    return new JsonEvents(mapper, types, tags, subjects, upcasters, false);
+    return new JsonEvents(values, types, tags, subjects, upcasters, false);
   }
 
   private JsonEvents since(Upcasters since) {
-    return new JsonEvents(mapper, types, tags, subjects, since, strict);
+    return new JsonEvents(values, types, tags, subjects, since, strict);
   }
 
   /** Returns the current version of an event type, starting at 1. */
@@ -317,7 +348,7 @@ public final class JsonEvents implements EventSerializer {
 
   private Encoded encode(Object value) {
     String type = types.nameOf(value.getClass());
-    byte[] data = mapper.writeValueAsBytes(value);
+    byte[] data = values.mapper().writeValueAsBytes(value);
     if (!types.isExact(value.getClass())) {
       checkRoundTrip(value, data);
     }
@@ -354,18 +385,20 @@ public final class JsonEvents implements EventSerializer {
   private void checkRoundTrip(Object event, byte[] data) {
     String difference;
     try {
-      difference =
-          RoundTripDifference.between(mapper, event, mapper.readValue(data, event.getClass()));
+      difference = values.difference(event, values.read(data, event.getClass()));
     } catch (JacksonException e) {
       throw new SerializationException(
-          "%s can be written as JSON but not read back: %s"
-              .formatted(event.getClass().getName(), e.getOriginalMessage()),
+          "%s can be written as JSON but not read back: %s%s"
+              .formatted(
+                  event.getClass().getName(),
+                  e.getOriginalMessage(),
+                  KotlinSupport.advice(event.getClass())),
           e);
     }
     if (difference != null) {
       throw new SerializationException(
-          "%s: give that component a more specific type, such as a record or a sealed interface"
-              .formatted(difference));
+          "%s: give that component a more specific type, such as a record or a sealed interface%s"
+              .formatted(difference, KotlinSupport.advice(event.getClass())));
     }
   }
 
@@ -387,7 +420,7 @@ public final class JsonEvents implements EventSerializer {
           return List.of();
         }
         checkOwnEvent(event, eventClass, null);
-        return List.of(mapper.readValue(data, eventClass));
+        return List.of(values.read(data, eventClass));
       }
       if (ExactTree.parse(mapper, data) instanceof ObjectNode fields) {
         return upcast(event, new VersionedEvent(type, version, fields));
@@ -427,7 +460,9 @@ public final class JsonEvents implements EventSerializer {
         if (recorded != null) {
           checkOwnEvent(recorded, eventClass, Set.copyOf(current.data().propertyNames()));
         }
-        upcast.add(mapper.treeToValue((JsonNode) current.data(), eventClass));
+        boolean isWrapped = recorded == null && current.data().has(WRAPPED);
+        upcast.add(
+            values.read(isWrapped ? current.data().get(WRAPPED) : current.data(), eventClass));
       }
     }
     return upcast;
@@ -453,7 +488,7 @@ public final class JsonEvents implements EventSerializer {
         present == null ? Fields.present(mapper, event.event().data()) : present;
     String missing =
         fields
-            .computeIfAbsent(eventClass, unused -> Fields.of(mapper, eventClass))
+            .computeIfAbsent(eventClass, unused -> Fields.of(values.mapper(), eventClass))
             .missing(presentFields, writer != null);
     if (missing != null) {
       throw new SerializationException(
@@ -496,12 +531,10 @@ older version of your event, supply the missing fields with JsonEvents.changed\
   /** Converts a value of a registered class to versioned JSON, for storing it outside an event. */
   public VersionedEvent toJson(Object value) {
     Encoded encoded = encode(value);
-    if (ExactTree.parse(mapper, encoded.data()) instanceof ObjectNode data) {
-      return new VersionedEvent(encoded.type(), encoded.version(), data);
-    }
-    throw new SerializationException(
-        "%s is not written as a JSON object, so a process cannot store it: make it a record"
-            .formatted(value.getClass().getName()));
+    JsonNode json = ExactTree.parse(mapper, encoded.data());
+    ObjectNode data =
+        json instanceof ObjectNode object ? object : mapper.createObjectNode().set(WRAPPED, json);
+    return new VersionedEvent(encoded.type(), encoded.version(), data);
   }
 
   /**

@@ -27,7 +27,7 @@ record OldForm(String type, int version, Consumer<ObjectNode> downcaster) {
     List<Object> read = events.fromJson(new VersionedEvent(type, version, parse(mapper, stored)));
     String difference =
         read.size() == 1
-            ? RoundTripDifference.between(mapper, value, read.getFirst())
+            ? events.valueMapper().difference(value, read.getFirst())
             : "it would be read as " + read.size() + " events";
     if (difference != null) {
       throw new SerializationException(

@@ -78,6 +78,6 @@ public final class PlainJson {
    * null if they are equal.
    */
   public static @Nullable String difference(Object written, Object read) {
-    return RoundTripDifference.between(MAPPER, written, read);
+    return ValueMapper.DEFAULT.difference(written, read);
   }
 }

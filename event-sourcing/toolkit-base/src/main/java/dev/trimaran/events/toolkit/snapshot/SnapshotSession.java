@@ -203,7 +203,8 @@ public final class SnapshotSession<S> {
       return Reason.ERASED;
     } else if (hasGap(copy)) {
       return Reason.GAP;
-    } else if (copy.saved() != null && (kind == null || !kind.reads(copy.schema()))) {
+    } else if (copy.saved() != null
+        && (kind == null || !SnapshotStore.fits(kind, copy, events.valueMapper()))) {
       return Reason.SCHEMA;
     } else if (decode(copy) == null) {
       return Reason.UNREADABLE;
@@ -230,7 +231,7 @@ public final class SnapshotSession<S> {
         continue;
       }
       long next = copy.saved() == null ? from : Math.max(from, copy.revision() + 1);
-      var unusable = new UnusableSnapshot(stream, copy, problem, next);
+      var unusable = new UnusableSnapshot(stream, copy, problem, next, events.valueMapper());
       Optional<?> recovered = store.settings().recover(initial, unusable);
       if (recovered.isPresent()) {
         isUnsaved = !hasGap(copy);
@@ -344,7 +345,8 @@ public final class SnapshotSession<S> {
     var replacement =
         new SnapshotStore.Replacement(
             last.id(), provenance, commands, subjects, headRevision, advances, preserved);
-    SnapshotStore.Outcome outcome = store.replace(kind, stream, state, replacement);
+    SnapshotStore.Outcome outcome =
+        store.replace(kind, stream, state, events.valueMapper(), replacement);
     hasConflicted = outcome == SnapshotStore.Outcome.CONFLICT;
     return outcome == SnapshotStore.Outcome.SAVED;
   }
@@ -405,7 +407,7 @@ public final class SnapshotSession<S> {
   }
 
   private @Nullable Snapshot<S> decode(StoredSnapshot stored) {
-    return kind == null ? null : store.decode(kind, stored);
+    return kind == null ? null : store.decode(kind, stored, events.valueMapper());
   }
 
   private boolean isCurrent(StoredSnapshot stored) {

@@ -1,6 +1,5 @@
 package dev.trimaran.events.toolkit.snapshot;
 
-import dev.trimaran.base.Checks;
 import dev.trimaran.events.toolkit.limits.StreamMetadata;
 import dev.trimaran.events.toolkit.limits.SubjectMetadata;
 import dev.trimaran.events.toolkit.log.Append;
@@ -16,13 +15,14 @@ import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.log.StreamAppend;
 import dev.trimaran.events.toolkit.serialization.PlainJson;
 import dev.trimaran.events.toolkit.serialization.Subject;
+import dev.trimaran.events.toolkit.serialization.ValueMapper;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -112,11 +112,27 @@ public final class SnapshotStore {
     StoredSnapshot stored =
         StoredSnapshot.newest(log, stream, log.read(StoredSnapshot.readNewest(key, stream)));
     // The result could not name several subjects, so saving it again would evade their erasure.
-    return stored == null || stored.splitKey() != null ? null : decode(kind, stored);
+    return stored == null || stored.splitKey() != null
+        ? null
+        : decode(kind, stored, ValueMapper.DEFAULT);
+  }
+
+  /**
+   * Returns whether a snapshot has the fields of the state's type. Its key usually proves that, but
+   * says nothing about the application's mapper.
+   */
+  static boolean fits(Snapshots.TypeSettings kind, StoredSnapshot stored, ValueMapper mapper) {
+    StateJson json = Objects.requireNonNull(stored.saved()).json();
+    boolean isProven =
+        !kind.unverifiedKeys().contains(stored.schema())
+            && json.format() != StoredSnapshot.MAPPED_FORMAT;
+    return kind.readableKeys().contains(stored.schema())
+        && (isProven || json.matches(kind.type(), mapper));
   }
 
   @SuppressWarnings("unchecked") // The stream contains only snapshots of this type.
-  <S> @Nullable Snapshot<S> decode(Snapshots.TypeSettings kind, StoredSnapshot stored) {
+  <S> @Nullable Snapshot<S> decode(
+      Snapshots.TypeSettings kind, StoredSnapshot stored, ValueMapper mapper) {
     String name = stored.event().stream();
     StoredSnapshot.Saved saved = stored.saved();
     if (saved == null || saved.state().isNull()) {
@@ -128,8 +144,12 @@ public final class SnapshotStore {
       }
       return null;
     }
+    if (!fits(kind, stored, mapper)) {
+      logFailure("the snapshot in " + name + " has other fields than the state");
+      return null;
+    }
     try {
-      return stored.with((S) PlainJson.MAPPER.treeToValue(saved.state(), kind.type()));
+      return stored.with((S) saved.json().read(kind.type(), mapper));
     } catch (JacksonException e) {
       logFailure("the snapshot in " + name + " is damaged: " + e.getMessage());
       return null;
@@ -167,7 +187,7 @@ public final class SnapshotStore {
     try {
       var saved =
           new StoredSnapshot.Saved(
-              encode(kind, snapshot.state()),
+              StateJson.of(snapshot.state(), kind.type(), ValueMapper.DEFAULT).tree(),
               snapshot.revision(),
               snapshot.event(),
               snapshot.position(),
@@ -186,17 +206,21 @@ public final class SnapshotStore {
   }
 
   Outcome replace(
-      Snapshots.TypeSettings kind, String stream, Object state, Replacement replacement) {
+      Snapshots.TypeSettings kind,
+      String stream,
+      Object state,
+      ValueMapper mapper,
+      Replacement replacement) {
     String name = StoredSnapshot.streamOf(kind.key(), stream);
     try {
-      return replace(name, stream, encode(kind, state), replacement);
+      return replace(name, stream, StateJson.of(state, kind.type(), mapper), replacement);
     } catch (RuntimeException e) { // from the store, the mapper or the state's own code
       logSaveFailure(kind, stream, e);
       return Outcome.FAILED;
     }
   }
 
-  private Outcome replace(String name, String stream, JsonNode state, Replacement replacement) {
+  private Outcome replace(String name, String stream, StateJson state, Replacement replacement) {
     CommandHistory commands = replacement.commands();
     if (!commands.isIndexDue()) {
       return write(append(name, stream, state, replacement, commands.withoutIndexing()));
@@ -216,15 +240,6 @@ public final class SnapshotStore {
       commands.warnOfRejection(e);
       return outcome;
     }
-  }
-
-  private static JsonNode encode(Snapshots.TypeSettings kind, Object state) {
-    JsonNode json =
-        PlainJson.MAPPER.readTree(PlainJson.MAPPER.writerFor(kind.type()).writeValueAsBytes(state));
-    String difference =
-        PlainJson.difference(state, PlainJson.MAPPER.treeToValue(json, kind.type()));
-    Checks.argument(difference == null, "a snapshot would change the state: " + difference);
-    return json;
   }
 
   private Outcome write(Append append) {
@@ -277,18 +292,18 @@ public final class SnapshotStore {
   private Append append(
       String name,
       String stream,
-      JsonNode state,
+      StateJson state,
       Replacement replacement,
       CommandHistory.Prepared commands) {
     var saved =
         new StoredSnapshot.Saved(
-            state,
+            state.tree(),
             replacement.provenance().revision(),
             replacement.lastEvent(),
             replacement.provenance().position(),
             KnownCommands.encode(commands.list().entries()),
             commands.list().isComplete(),
-            StoredSnapshot.FORMAT);
+            state.format());
     byte[] data = PlainJson.MAPPER.writeValueAsBytes(saved);
     SideStream shares = SplitKey.sharesOf(log, stream);
     StateSubjects.Erasable content = replacement.subjects().protect(data, shares, saved.position());

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,9 +20,9 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>While its events exist, a snapshot is ignored if it is corrupt or erased, if the state's
- * record types have changed, or if its events have other renames, upcasters or removals. A snapshot
- * from before the deletion of its stream is ignored too. No snapshot is taken of a state that is
- * built from a query, or that combines the data of more than 32 data subjects.
+ * fields have changed, or if its events have other renames, upcasters or removals. A snapshot from
+ * before the deletion of its stream is ignored too. No snapshot is taken of a state that is built
+ * from a query, or that combines the data of more than 32 data subjects.
  *
  * <p>Once a stream has lost its first events, their snapshot is the only copy. If it cannot be
  * used, reading the state throws {@link UnusableSnapshotException}; see {@link #recovering}. When
@@ -35,6 +36,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Do not truncate streams while a release before 0.6.0 shares the log. Such a release recognizes
  * only a snapshot's last 256 event IDs once their events are gone, and cannot read a snapshot with
  * several data subjects. Its snapshots do not record their upcasters.
+ *
+ * <p>A state that contains classes other than records, enums and JDK types stores all their fields,
+ * except transient ones. Its snapshots from release 0.7.0 or earlier are used only if they are the
+ * only copy, and have exactly those fields. Such a release cannot use the new snapshots.
  *
  * <p>A snapshot of another schema is found by a query, which needs permission to read all events.
  * If a release before 0.6.0 saved it, it is found only if its schema has one of the three previous
@@ -66,18 +71,18 @@ public final class Snapshots {
    * @param legacyKey the key of snapshots that earlier releases wrote with version 1 of the JSON
    *     mapper, which may have altered values. It is null if version 1 preserved this type exactly,
    *     because old and new snapshots then use the same key
-   * @param knownKeys both keys, and the keys of the previous snapshot versions
+   * @param knownKeys all keys of this snapshot version and of the previous ones
+   * @param readableKeys all keys of this snapshot version
+   * @param unverifiedKeys the keys whose hash does not describe all fields of the state
    */
   record TypeSettings(
       Class<?> type,
       String key,
       @Nullable String legacyKey,
       List<String> knownKeys,
-      SnapshotPolicy policy) {
-    boolean reads(String schema) {
-      return schema.equals(key) || schema.equals(legacyKey);
-    }
-  }
+      Set<String> readableKeys,
+      Set<String> unverifiedKeys,
+      SnapshotPolicy policy) {}
 
   private record Recovery(
       Class<?> type, Function<UnusableSnapshot, ? extends Optional<?>> function) {}
@@ -95,7 +100,7 @@ public final class Snapshots {
     this.replayed = Set.copyOf(replayed);
   }
 
-  /** Enables snapshots for a state type, which must be a record or a sealed interface. */
+  /** Enables snapshots for a state type, which is a record, a class or a sealed type. */
   public static Snapshots of(Class<?> state, SnapshotPolicy policy) {
     return NONE.and(state, policy, 1);
   }
@@ -105,22 +110,34 @@ public final class Snapshots {
    * the new policy and version replace them.
    *
    * @param version a number to increment whenever the decider's {@code evolve} function changes, so
-   *     that old snapshots are ignored. A change to the state's components invalidates old
-   *     snapshots automatically
+   *     that old snapshots are ignored. A change to the state's fields invalidates old snapshots
+   *     automatically
    */
   public Snapshots and(Class<?> state, SnapshotPolicy policy, int version) {
-    boolean hasLegacyKey = !PlainJson.wasExact(state);
-    List<String> keys = new ArrayList<>();
+    List<String> keys = keysOf(state, version);
+    List<String> known = new ArrayList<>();
     long oldest = Math.min(version, Math.max(1, (long) version - EARLIER_VERSIONS));
     for (long each = version; each >= oldest; each--) {
-      String key = state.getSimpleName() + "." + StateSchema.hash(state, (int) each);
-      if (hasLegacyKey) {
-        keys.add(key + "." + PlainJson.VERSION);
-      }
-      keys.add(key);
+      known.addAll(keysOf(state, (int) each));
     }
+    Set<String> unverified = new HashSet<>();
+    if (!StateSchema.hash(state, version).equals(StateSchema.formerHash(state, version))) {
+      unverified.addAll(keys.subList(StateSchema.isOpen(state) ? 0 : 1, keys.size()));
+    }
+    String legacyKey = PlainJson.wasExact(state) ? null : keys.getLast();
     return and(
-        new TypeSettings(state, keys.getFirst(), hasLegacyKey ? keys.get(1) : null, keys, policy));
+        new TypeSettings(
+            state, keys.getFirst(), legacyKey, known, Set.copyOf(keys), unverified, policy));
+  }
+
+  /** Returns the current key, followed by the keys that earlier releases used. */
+  private static List<String> keysOf(Class<?> state, int version) {
+    String name = state.getSimpleName() + ".";
+    String suffix = PlainJson.wasExact(state) ? "" : "." + PlainJson.VERSION;
+    String former = name + StateSchema.formerHash(state, version);
+    return Stream.of(name + StateSchema.hash(state, version) + suffix, former + suffix, former)
+        .distinct()
+        .toList();
   }
 
   /**

@@ -1,6 +1,9 @@
 package dev.trimaran.events.toolkit.snapshot;
 
+import dev.trimaran.base.reflect.ClassFields;
+import java.lang.reflect.Field;
 import java.lang.reflect.GenericArrayType;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -8,17 +11,23 @@ import java.lang.reflect.WildcardType;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Set;
 
-/** Computes a hash of a state type's structure, including all nested records. */
+/** Computes a hash of a state type's structure, including all nested types. */
 final class StateSchema {
 
   private final StringBuilder description = new StringBuilder();
   private final Set<Class<?>> seen = new HashSet<>();
+  private final boolean describesFields;
 
-  private StateSchema() {}
+  private StateSchema(boolean describesFields) {
+    this.describesFields = describesFields;
+  }
 
   /**
    * Returns the hash as eight hexadecimal digits.
@@ -27,7 +36,29 @@ final class StateSchema {
    *     but its structure does not
    */
   static String hash(Class<?> state, int version) {
-    var schema = new StateSchema();
+    return hash(new StateSchema(true), state, version);
+  }
+
+  /** Returns the hash of release 0.7.0, which omits the fields of classes other than records. */
+  static String formerHash(Class<?> state, int version) {
+    return hash(new StateSchema(false), state, version);
+  }
+
+  /** Returns whether a state can contain subclasses that its hash does not describe. */
+  static boolean isOpen(Class<?> state) {
+    return ClassFields.reachableFrom(state).stream()
+        .filter(type -> isPlainClass(type) && !type.isSealed() && !type.isArray())
+        .anyMatch(type -> Modifier.isAbstract(type.getModifiers()));
+  }
+
+  private static boolean isPlainClass(Class<?> type) {
+    return !ClassFields.isJdk(type)
+        && !type.isRecord()
+        && !Enum.class.isAssignableFrom(type)
+        && !(type.isInterface() && type.isSealed());
+  }
+
+  private static String hash(StateSchema schema, Class<?> state, int version) {
     schema.describe(state);
     schema.description.append(version);
     try {
@@ -68,6 +99,9 @@ final class StateSchema {
   private void describe(Class<?> type) {
     description.append(type.getSimpleName()).append('{');
     if (seen.add(type)) {
+      if (describesFields && isPlainClass(type)) {
+        describeFields(type);
+      }
       if (type.isRecord()) {
         for (RecordComponent component : type.getRecordComponents()) {
           description.append(component.getName()).append(':');
@@ -84,5 +118,25 @@ final class StateSchema {
       }
     }
     description.append('}');
+  }
+
+  private void describeFields(Class<?> type) {
+    description.append("class;");
+    try {
+      List<Field> fields = new ArrayList<>(ClassFields.of(type).all());
+      fields.sort(Comparator.comparing(Field::getName));
+      for (Field field : fields) {
+        // A compiler or an agent generates the fields whose names contain a dollar sign.
+        if (!Modifier.isTransient(field.getModifiers()) && !field.getName().contains("$")) {
+          description.append(field.getName()).append(':');
+          describe(field.getGenericType());
+        }
+      }
+      if (type.getGenericSuperclass() instanceof ParameterizedType parent) {
+        List.of(parent.getActualTypeArguments()).forEach(this::describe);
+      }
+    } catch (TypeNotPresentException | NoClassDefFoundError ignored) {
+      // A library's class can mention an optional dependency that the application does not have.
+    }
   }
 }

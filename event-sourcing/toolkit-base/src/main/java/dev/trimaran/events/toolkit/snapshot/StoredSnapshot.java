@@ -35,6 +35,9 @@ record StoredSnapshot(
   /** The format of {@link Saved}. A snapshot without a format version has format 1. */
   static final int FORMAT = 1;
 
+  /** The same format, with a state that the application's mapper wrote. 2 is a {@link SplitKey}. */
+  static final int MAPPED_FORMAT = 3;
+
   /** A snapshot as JSON. The SQL functions of release 0.5.0 depend on the order of the fields. */
   record Saved(
       JsonNode state,
@@ -49,6 +52,10 @@ record StoredSnapshot(
       Objects.requireNonNull(event);
       Checks.argument(
           revision >= 0 && commands.length % Long.BYTES == 0, "the snapshot is damaged");
+    }
+
+    StateJson json() {
+      return new StateJson(state, format);
     }
   }
 
@@ -72,7 +79,9 @@ record StoredSnapshot(
   private static @Nullable Saved parse(byte[] data) {
     try {
       Saved saved = PlainJson.MAPPER.readValue(data, Saved.class);
-      return saved == null || saved.format() > FORMAT ? null : saved;
+      return saved == null || (saved.format() > FORMAT && saved.format() != MAPPED_FORMAT)
+          ? null
+          : saved;
     } catch (JacksonException e) {
       return null;
     }

@@ -1,6 +1,6 @@
 package dev.trimaran.events.toolkit.snapshot;
 
-import dev.trimaran.events.toolkit.serialization.PlainJson;
+import dev.trimaran.events.toolkit.serialization.ValueMapper;
 import java.util.Set;
 import tools.jackson.core.JacksonException;
 
@@ -28,8 +28,11 @@ public final class UnusableSnapshot {
   private final StoredSnapshot stored;
   private final Reason reason;
   private final long nextRevision;
+  private final ValueMapper mapper;
 
-  UnusableSnapshot(String stream, StoredSnapshot stored, Reason reason, long nextRevision) {
+  UnusableSnapshot(
+      String stream, StoredSnapshot stored, Reason reason, long nextRevision, ValueMapper mapper) {
+    this.mapper = mapper;
     this.stream = stream;
     this.stored = stored;
     this.reason = reason;
@@ -86,7 +89,7 @@ public final class UnusableSnapshot {
       throw failure(Set.of());
     }
     try {
-      return PlainJson.MAPPER.treeToValue(saved.state(), type);
+      return saved.json().read(type, mapper);
     } catch (JacksonException e) {
       // Jackson's message may quote personal data, and workers store the messages of failures.
       throw new UnusableSnapshotException(
@@ -105,7 +108,10 @@ public final class UnusableSnapshot {
                   + ", but the stream continues at "
                   + nextRevision;
           case UNREADABLE -> "cannot be read";
-          case SCHEMA -> "has the schema " + schema() + ", which is not configured for this state";
+          case SCHEMA ->
+              "has the schema "
+                  + schema()
+                  + ", which is not configured for this state or has other fields";
           case CONVERSIONS -> "was built with other conversions of " + changedTypes;
         };
     return new UnusableSnapshotException(

@@ -62,7 +62,7 @@ final class ReleasedData {
 
   // ---- the log
 
-  private static List<String> lines(MemoryEventLog log) {
+  static List<String> lines(MemoryEventLog log) {
     List<String> lines = new ArrayList<>();
     for (RecordedEvent event : log.read(Read.matching(EventQuery.ALL)).events()) {
       var line = JSON.createObjectNode().put("position", event.position());
@@ -78,9 +78,13 @@ final class ReleasedData {
 
   /** Returns a log with the events that a release wrote, at their original positions. */
   static MemoryEventLog log(String release) throws IOException {
+    return log(release, "log.jsonl");
+  }
+
+  static MemoryEventLog log(String release, String file) throws IOException {
     var log = new MemoryEventLog();
     long position = 0;
-    for (String text : read(release, "log.jsonl")) {
+    for (String text : read(release, file)) {
       JsonNode line = JSON.readTree(text);
       for (; position < line.path("position").asLong(); position++) { // Gaps were system events.
         append(log, "$other", UUID.randomUUID(), JSON.readTree("{\"type\":\"$any\"}"));

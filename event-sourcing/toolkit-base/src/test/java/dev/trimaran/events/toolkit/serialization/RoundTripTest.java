@@ -263,9 +263,9 @@ class RoundTripTest {
   }
 
   @Test
-  void anEnumConstantIsValidAsAnEventButNotAsProcessData() {
+  void anEnumConstantIsValidAsAnEventAndAsProcessData() {
     JsonEvents json = JsonEvents.of(Twins.class);
     assertThat(read(json, write(json, Twins.TWO))).isEqualTo(Twins.TWO);
-    assertThatThrownBy(() -> json.toJson(Twins.TWO)).hasMessageContaining("make it a record");
+    assertThat(json.fromJson(json.toJson(Twins.TWO))).containsExactly(Twins.TWO);
   }
 }
