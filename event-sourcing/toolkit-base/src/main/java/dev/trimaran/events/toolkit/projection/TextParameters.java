@@ -29,7 +29,8 @@ final class TextParameters {
     }
     Boolean isUntyped = decisions.get(classes);
     if (isUntyped == null) {
-      isUntyped = classes.contains(String.class) && hasTypeError(db, statement);
+      isUntyped =
+          classes.contains(String.class) && !inlinesValues(db) && hasTypeError(db, statement);
       decisions.put(classes, isUntyped);
     }
     for (int i = 0; isUntyped && i < values.length; i++) {
@@ -37,6 +38,15 @@ final class TextParameters {
         statement.setObject(i + 1, text, java.sql.Types.OTHER);
       }
     }
+  }
+
+  /**
+   * With {@code preferQueryMode=simple}, the driver writes strings into the SQL text, without a
+   * type. It would also execute a statement instead of describing it.
+   */
+  private static boolean inlinesValues(Connection db) throws SQLException {
+    String query = "SELECT strpos(current_query(), ?) > 0";
+    return Database.query(db, query, row -> row.getBoolean(1), "inlined").getFirst();
   }
 
   private static boolean hasTypeError(Connection db, PreparedStatement statement)
