@@ -14,8 +14,9 @@ import picocli.CommandLine.Mixin;
     description = {
       "Deletes a projection and its tables.",
       "If you run the projection again, it starts from the first event and repeats its side"
-          + " effects. To refill the tables while they are in use, run trimaran proj rebuild"
-          + " instead."
+          + " effects. In PostgreSQL, tables that other roles use or that have policies are emptied"
+          + " instead of dropped. To refill the tables while they are in use, run trimaran proj"
+          + " rebuild instead."
     },
     footer = {"", "Example:", "  trimaran proj reset balances --db jdbc:sqlite:bank.db"})
 final class ResetCommand extends ConsoleCommand {

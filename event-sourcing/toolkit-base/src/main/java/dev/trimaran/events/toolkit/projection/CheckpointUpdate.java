@@ -2,13 +2,17 @@ package dev.trimaran.events.toolkit.projection;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Moves a partition's checkpoint and stores its details, which begins a batch's transaction. On
- * PostgreSQL, one round trip also sets the transaction's timeouts and detects a standby.
+ * PostgreSQL, one round trip also sets the transaction's timeouts, and detects a standby and {@link
+ * HiddenRows}.
  *
  * @param lockTimeout null to keep the database's setting
  */
@@ -31,37 +35,62 @@ record CheckpointUpdate(ProjectionTask task, int part, @Nullable Duration lockTi
       """
           .formatted(ADVANCE);
 
-  /** Throws a {@link FencedException} unless the checkpoint is the owner's, and at {@code from}. */
-  void execute(ReadModel rows, long from, long to, CheckpointDetails details) throws SQLException {
+  /**
+   * Throws a {@link FencedException} unless the checkpoint is the owner's, and at {@code from}.
+   *
+   * @param tables the projection's tables in which this transaction must see every row
+   */
+  void execute(ReadModel rows, long from, long to, CheckpointDetails details, List<String> tables)
+      throws SQLException {
     Connection db = rows.connection();
     Ownership owner = task.owner();
     Object[] values = {to, owner.projection(), owner.generation(), part, owner.epoch(), from};
-    boolean isPostgres = task.context().database().dialect(db) == Dialect.POSTGRESQL;
-    int updated =
-        isPostgres ? advanceWithDetails(db, values, details) : rows.execute(ADVANCE, values);
-    if (updated == 0) {
-      throw new FencedException(owner);
-    }
-    if (!isPostgres) {
+    if (task.context().database().dialect(db) == Dialect.POSTGRESQL) {
+      List<String> physical =
+          tables.stream().map(each -> each + "_g" + owner.generation()).toList();
+      for (String secured : advanceWithDetails(db, values, details, physical)) {
+        if (HiddenRows.arePossible(db, secured, List.of("SELECT", "UPDATE", "DELETE"))) {
+          throw ProjectionException.ofHiddenRows(owner.projection(), secured);
+        }
+      }
+    } else {
+      requireMoved(rows.execute(ADVANCE, values));
       details.write(db, owner, part);
     }
   }
 
-  private int advanceWithDetails(Connection db, Object[] values, CheckpointDetails details)
-      throws SQLException {
-    String settings = Dialect.idleTimeoutSql(task.context().options().lease()) + ";";
-    if (lockTimeout != null) {
-      settings += Dialect.lockTimeoutSql(lockTimeout) + ";";
+  private void requireMoved(int checkpoints) throws FencedException {
+    if (checkpoints == 0) {
+      throw new FencedException(task.owner());
     }
-    try (PreparedStatement statement = db.prepareStatement(settings + ADVANCE_WITH_DETAILS)) {
+  }
+
+  /** Returns the tables whose policies apply to this role. */
+  private List<String> advanceWithDetails(
+      Connection db, Object[] values, CheckpointDetails details, List<String> tables)
+      throws SQLException {
+    List<String> script = new ArrayList<>();
+    script.add(Dialect.idleTimeoutSql(task.context().options().lease()));
+    if (lockTimeout != null) {
+      script.add(Dialect.lockTimeoutSql(lockTimeout));
+    }
+    int settings = script.size();
+    script.add(ADVANCE_WITH_DETAILS);
+    if (!tables.isEmpty()) {
+      script.add(HiddenRows.lockAndListSecured(tables));
+    }
+    List<Integer> counts = new ArrayList<>();
+    List<String> secured = new ArrayList<>();
+    try (PreparedStatement statement = db.prepareStatement(String.join(";", script))) {
       Database.bind(statement, values);
       statement.setString(values.length + 1, details.json());
       statement.execute();
-      int count = 0;
       for (; statement.getUpdateCount() >= 0; statement.getMoreResults()) {
-        count = statement.getUpdateCount();
+        counts.add(statement.getUpdateCount());
       }
-      return count;
+      for (ResultSet rows = statement.getResultSet(); rows != null && rows.next(); ) {
+        secured.add(rows.getString(1));
+      }
     } catch (SQLException e) {
       if (!Dialect.isTransient(e)) {
         db.rollback();
@@ -69,5 +98,7 @@ record CheckpointUpdate(ProjectionTask task, int part, @Nullable Duration lockTi
       }
       throw e;
     }
+    requireMoved(counts.get(settings));
+    return secured;
   }
 }

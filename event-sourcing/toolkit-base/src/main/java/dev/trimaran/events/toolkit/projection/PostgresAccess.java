@@ -14,6 +14,17 @@ import java.util.List;
 final class PostgresAccess {
   private static final String CLOSING_POLICY = "trimaran_rebuild";
 
+  /**
+   * Whether the owner could not create a relation again, or another role would lose its privileges.
+   * PostgreSQL's predefined roles have OIDs below 16384.
+   */
+  private static final String IS_SHARED =
+      """
+      NOT has_schema_privilege(relowner, relnamespace, 'CREATE') OR EXISTS (
+        SELECT FROM pg_roles r WHERE r.oid >= 16384 AND NOT pg_has_role(r.oid, relowner, 'USAGE')
+          AND has_any_column_privilege(r.oid, c.oid, 'SELECT, INSERT'))\
+      """;
+
   private final Connection db;
   private final Projection projection;
   private final Ownership from;
@@ -31,10 +42,13 @@ final class PostgresAccess {
     oldTables = Tables.tableNames(db, projection.name(), from.generation());
   }
 
-  /** Returns whether dropping a generation and creating it again could widen access. */
-  static boolean isRestricted(Connection db, Ownership current) throws SQLException {
+  /** Returns whether dropping a generation and creating it again could change a role's access. */
+  static boolean mustKeep(Connection db, Ownership current) throws SQLException {
     for (String table : Tables.tableNames(db, current.projection(), current.generation())) {
-      if (isRestricted(db, table, table + "_g" + current.generation())) {
+      String physical = table + "_g" + current.generation();
+      if (isRestricted(db, table, physical)
+          || PostgresSchema.holds(db, table, IS_SHARED)
+          || PostgresSchema.holds(db, physical, IS_SHARED)) {
         return true;
       }
     }

@@ -107,13 +107,19 @@ final class PostgresGrants {
 
   /**
    * Copies the grants of each table to its successor. A table that is new in this version, and its
-   * view, are granted only to the roles that write the read model.
+   * view, are granted only to the roles that write the read model. So are the sequences.
    */
   static void copy(Connection db, Projection projection, int from, int to) throws SQLException {
     List<String> before = Tables.tableNames(db, projection.name(), from);
     List<Grant> first = before.isEmpty() ? List.of() : of(db, before.getFirst() + "_g" + from);
     List<String> writers =
         first.stream().filter(grant -> grant.privilege.equals("INSERT")).map(Grant::role).toList();
+    for (String sequence : TableNames.sequences(projection.schema())) {
+      String name = TableNames.physical(sequence, projection.tables(), to);
+      for (String role : writers) {
+        Dialect.execute(db, "GRANT USAGE ON SEQUENCE " + name + " TO " + role);
+      }
+    }
     for (String table : projection.tables()) {
       if (TableNames.findIgnoringCase(before, table).isPresent()) {
         apply(db, table + "_g" + to, of(db, table + "_g" + from));

@@ -56,19 +56,6 @@ final class PostgresPolicies {
     return PostgresSchema.holds(db, table, "relrowsecurity");
   }
 
-  /** Returns whether a table's policies certainly let this role delete all of its rows. */
-  static boolean allowDeletingAll(Connection db, String table) throws SQLException {
-    return PostgresSchema.holds(
-        db,
-        table,
-        """
-        NOT row_security_active(c.oid) OR (
-          SELECT bool_or(polpermissive AND qual = 'true') AND bool_and(polpermissive OR qual = 'true')
-          FROM pg_policy, pg_get_expr(polqual, polrelid) qual, unnest(polroles) r
-          WHERE polrelid = c.oid AND polcmd IN ('*', 'd') AND (r = 0 OR pg_has_role(r, 'USAGE')))\
-        """);
-  }
-
   /** A policy of another table would go on deciding by the rows of a retired table. */
   void requireNoOutsidePolicy(String table) throws SQLException {
     String old = table + "_g" + from.generation();

@@ -146,7 +146,7 @@ final class PostgresSchema {
 
   /**
    * Resets a projection by deleting its rows, if this role cannot drop its tables or if their
-   * access restrictions would be lost. Returns whether it did.
+   * grants or restrictions would be lost. Returns whether it did.
    */
   static boolean emptyUnlessDroppable(Connection db, String projection) throws SQLException {
     String fence =
@@ -156,7 +156,7 @@ final class PostgresSchema {
     }
     Ownership fenced = requireNonNull(ProjectionRegistry.find(db, projection));
     boolean isOwner = ownsTables(db, projection);
-    if (isOwner && !PostgresAccess.isRestricted(db, fenced)) {
+    if (isOwner && !PostgresAccess.mustKeep(db, fenced)) {
       return false;
     }
     // This waits for a batch that is being written, so that its rows are deleted too.
@@ -183,6 +183,17 @@ final class PostgresSchema {
     return true;
   }
 
+  /** Returns whether this role may point a projection's views at new tables. */
+  static boolean maySwap(Connection db, Projection projection) throws SQLException {
+    for (String view : projection.tables()) {
+      if (Dialect.of(db) == Dialect.POSTGRESQL
+          && holds(db, view, "relkind = 'v' AND NOT pg_has_role(relowner, 'USAGE')")) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   private static boolean ownsTables(Connection db, String projection) throws SQLException {
     String query =
         """
@@ -193,13 +204,55 @@ final class PostgresSchema {
   }
 
   private static void deleteRows(Connection db, String table) throws SQLException {
-    if (!PostgresPolicies.allowDeletingAll(db, table)) {
+    if (HiddenRows.arePossible(db, table, List.of("DELETE"))) {
       throw new ProjectionException(
           "row-level security may keep this role from deleting all rows of "
               + table
               + ": reset the projection as the owner of its tables");
     }
     Dialect.execute(db, "DELETE FROM " + table);
+  }
+
+  /**
+   * Returns the first generation after {@code last} whose table names are free. A restore over a
+   * newer database leaves tables that the registry does not list. They are not dropped, because
+   * nothing proves that they belong to the projection.
+   *
+   * @param current the tables of the current generation, whose policies the new tables inherit
+   */
+  static int nextGeneration(Connection db, Projection projection, int last, List<String> current)
+      throws SQLException {
+    if (Dialect.of(db) != Dialect.POSTGRESQL) {
+      return last + 1;
+    }
+    for (int generation = last + 1; ; generation++) {
+      List<String> taken = new ArrayList<>();
+      for (String table : projection.tables()) {
+        String name = table + "_g" + generation;
+        if (!holds(db, name, "relnamespace = quote_ident(current_schema())::regnamespace")) {
+          continue;
+        }
+        if (PostgresPolicies.isEnabled(db, name)
+            && TableNames.findIgnoringCase(current, table).isEmpty()) {
+          throw ProjectionException.ofSchema(
+              projection.name(),
+              new ProjectionException(
+                  """
+                  the table %s already exists, and a replacement would lack its row-level security: \
+                  if a restore has left it behind, drop it with CASCADE, and secure the new table\
+                  """
+                      .formatted(name)));
+        }
+        taken.add(name);
+      }
+      if (taken.isEmpty()) {
+        return generation;
+      }
+      ProjectionReporter.LOG.log(
+          System.Logger.Level.WARNING,
+          "projection %s does not use the tables %s: drop them if a restore has left them behind"
+              .formatted(projection.name(), taken));
+    }
   }
 
   /** Gives emptied tables the initial rows of their definition. */

@@ -49,6 +49,7 @@ public final class Projection {
   private final Map<String, Handler<RecordedEvent>> types;
   private final SqlHandlers sql;
   private final Duration callTimeout;
+  private final boolean allowsHiddenRows;
 
   Projection(
       String name,
@@ -57,7 +58,8 @@ public final class Projection {
       Map<Class<?>, Handler<Object>> classes,
       Map<String, Handler<RecordedEvent>> types,
       SqlHandlers sql,
-      Duration callTimeout) {
+      Duration callTimeout,
+      boolean allowsHiddenRows) {
     this.name = name;
     this.version = version;
     this.schema = schema;
@@ -65,6 +67,7 @@ public final class Projection {
     this.types = types;
     this.sql = sql;
     this.callTimeout = callTimeout;
+    this.allowsHiddenRows = allowsHiddenRows;
   }
 
   /**
@@ -77,7 +80,8 @@ public final class Projection {
     Checks.argument(
         NAME.matcher(name).matches(),
         "a projection name must be a letter followed by up to 99 letters, digits, '_', '.' or '-'");
-    return new Projection(name, 1, List.of(), Map.of(), Map.of(), SqlHandlers.NONE, Timeouts.MAX);
+    return new Projection(
+        name, 1, List.of(), Map.of(), Map.of(), SqlHandlers.NONE, Timeouts.MAX, false);
   }
 
   /**
@@ -123,7 +127,8 @@ public final class Projection {
                 .formatted(index));
       }
     }
-    return new Projection(name, version, updated, classes, types, sql, callTimeout);
+    return new Projection(
+        name, version, updated, classes, types, sql, callTimeout, allowsHiddenRows);
   }
 
   /**
@@ -136,7 +141,8 @@ public final class Projection {
   public <E> Projection on(Class<E> event, Handler<? super E> handler) {
     Map<Class<?>, Handler<Object>> updated = new LinkedHashMap<>(classes);
     updated.put(event, (value, db) -> handler.on(event.cast(value), db));
-    return new Projection(name, version, schema, updated, types, sql, callTimeout);
+    return new Projection(
+        name, version, schema, updated, types, sql, callTimeout, allowsHiddenRows);
   }
 
   /**
@@ -146,7 +152,8 @@ public final class Projection {
   public Projection onType(String type, Handler<RecordedEvent> handler) {
     Map<String, Handler<RecordedEvent>> updated = new LinkedHashMap<>(types);
     updated.put(type, handler);
-    return new Projection(name, version, schema, classes, updated, sql, callTimeout);
+    return new Projection(
+        name, version, schema, classes, updated, sql, callTimeout, allowsHiddenRows);
   }
 
   /**
@@ -157,7 +164,7 @@ public final class Projection {
    * @param number the version; the default is 1
    */
   public Projection version(int number) {
-    return new Projection(name, number, schema, classes, types, sql, callTimeout);
+    return new Projection(name, number, schema, classes, types, sql, callTimeout, allowsHiddenRows);
   }
 
   /**
@@ -169,11 +176,33 @@ public final class Projection {
     Checks.argument(
         timeout.compareTo(Duration.ofMillis(1)) >= 0,
         "the call timeout must be at least 1 ms, but is " + timeout);
-    return new Projection(name, version, schema, classes, types, sql, Timeouts.clamp(timeout));
+    return new Projection(
+        name, version, schema, classes, types, sql, Timeouts.clamp(timeout), allowsHiddenRows);
+  }
+
+  /**
+   * Lets the projection run although PostgreSQL's row-level security can hide rows of its tables.
+   * By default, it reports a failure and waits, because an {@code UPDATE} or {@code DELETE} would
+   * skip a hidden row without an error. Tables that its schema does not create are never checked.
+   *
+   * <p>Declare this if the handlers only insert, or select the visible rows themselves. A
+   * transaction holds the events of several tenants, so set the tenant for every event:
+   *
+   * <pre>{@code
+   * db.update("SELECT set_config('app.tenant', ?, true)", event.tenant());
+   * }</pre>
+   */
+  public Projection allowHiddenRows() {
+    return new Projection(name, version, schema, classes, types, sql, callTimeout, true);
+  }
+
+  boolean allowsHiddenRows() {
+    return allowsHiddenRows;
   }
 
   Projection with(SqlHandlers handlers) {
-    return new Projection(name, version, schema, classes, types, handlers, callTimeout);
+    return new Projection(
+        name, version, schema, classes, types, handlers, callTimeout, allowsHiddenRows);
   }
 
   SqlHandlers sql() {

@@ -12,6 +12,7 @@ public final class ProjectionException extends RuntimeException {
   private boolean ofSchema;
 
   private boolean needsRebuild;
+  private boolean ofHiddenRows;
 
   static ProjectionException ofOlderTables(String projection, int version, int tablesVersion) {
     var failure =
@@ -50,6 +51,25 @@ public final class ProjectionException extends RuntimeException {
             + reason.getMessage()
             + ": reset the projection, because the log has lost events in a failover or a restore."
             + " If this is another log, give the projection a database or a schema of its own");
+  }
+
+  static ProjectionException ofHiddenRows(String projection, String table) {
+    var failure =
+        new ProjectionException(
+            """
+            projection %1$s cannot continue, because row-level security can hide rows of %2$s from \
+            its role, and updates would skip them: run CREATE POLICY projection ON %2$s TO role_name \
+            USING (true), and exempt the role from restrictive policies. If the projection sets the \
+            tenant itself or only inserts, declare allowHiddenRows(), or '-- allow hidden rows' in SQL\
+            """
+                .formatted(projection, table));
+    failure.ofHiddenRows = true;
+    return failure;
+  }
+
+  /** Returns whether every event would fail like this, so that none may be quarantined for it. */
+  boolean isAboutHiddenRows() {
+    return ofHiddenRows;
   }
 
   boolean isSchemaError() {

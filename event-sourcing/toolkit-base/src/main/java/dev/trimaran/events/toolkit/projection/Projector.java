@@ -246,9 +246,9 @@ public final class Projector {
    * <p>On PostgreSQL, a rebuild keeps the owner and the row-level security policies of the tables.
    * The projection's schema can create policies too. In a new version, they replace the policies of
    * the same name, and all others stay. A rebuild fails if a policy uses a dropped column, a new
-   * table lacks row-level security, or the view's query has been edited. A reset empties secured
-   * tables instead of dropping them, so rebuild afterward if the schema has changed or fills them
-   * in a {@code DO} block. Deleting the projection drops the tables with their policies.
+   * table lacks row-level security, or the view's query has been edited. A reset empties secured or
+   * shared tables instead of dropping them, so rebuild afterward if the schema has changed or fills
+   * them in a {@code DO} block. Deleting the projection drops the tables with their policies.
    *
    * @param workers the number of parallel workers, from 1 to 64. The rebuild uses one worker on
    *     SQLite, and while the workers' transactions conflict
@@ -399,8 +399,9 @@ public final class Projector {
    * Deletes a projection's tables and checkpoints, so that it starts from the first event the next
    * time it runs. Its {@linkplain Effect side effects} are then delivered again, with the same
    * idempotency keys as before. A PostgreSQL role that does not own the tables deletes their rows
-   * instead; their version and their sequences then stay as they are. Tables with row-level
-   * security or other access restrictions are also only emptied, and keep their version.
+   * instead; their version and their sequences then stay as they are. Tables that other roles may
+   * use, or that have row-level security or other access restrictions, are also only emptied, and
+   * keep their version.
    *
    * @return false if no projection has this name
    */

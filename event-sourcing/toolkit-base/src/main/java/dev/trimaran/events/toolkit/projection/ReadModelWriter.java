@@ -392,6 +392,10 @@ final class ReadModelWriter implements AutoCloseable {
       Database.rollback(db, e);
       throw e;
     } catch (Exception e) {
+      if (e instanceof ProjectionException failure && failure.isAboutHiddenRows()) {
+        Database.rollback(db, e);
+        throw failure;
+      }
       boolean mayConflict =
           !turn.isAlone()
               && (isCommitting
@@ -428,7 +432,9 @@ final class ReadModelWriter implements AutoCloseable {
       throws Exception {
     Duration lease = task.context().options().lease();
     Coverage after = coverage.advance(next);
-    update.execute(rows, coverage.position(), after.position(), details(after));
+    boolean needsAllRows = !batch.events().isEmpty() && !task.projection().allowsHiddenRows();
+    List<String> checked = needsAllRows ? tables : List.of();
+    update.execute(rows, coverage.position(), after.position(), details(after), checked);
     long endMs = monitor.nowMs() + Math.min(MAX_BATCH_MS, lease.toMillis() / 4);
     int applied = 0;
     for (RecordedEvent event : batch.events()) {
@@ -436,7 +442,7 @@ final class ReadModelWriter implements AutoCloseable {
         RecordedEvent current = batch.current(event);
         if (current == null || (begin(event, monitor) > endMs && applied > 0)) {
           Coverage reached = coverage.advance(event.position());
-          update.execute(rows, after.position(), reached.position(), details(reached));
+          update.execute(rows, after.position(), reached.position(), details(reached), List.of());
           after = reached;
           break;
         }

@@ -125,6 +125,14 @@ final class Rebuild {
    * Claims the lease and replaces the generation. Returns false if another builder has the lease.
    */
   private boolean build(Ownership current, int workers) throws SQLException, InterruptedException {
+    if (!context.database().read(db -> PostgresSchema.maySwap(db, projection))) {
+      throw new ProjectionException(
+          """
+          cannot rebuild %s, because this role does not own its views: run the rebuild as the owner \
+          of the tables, for example in a job before the new release starts\
+          """
+              .formatted(projection.name()));
+    }
     projection
         .sql()
         .requireConversions(projection.name(), context.events(), generations.checkpoints(current));

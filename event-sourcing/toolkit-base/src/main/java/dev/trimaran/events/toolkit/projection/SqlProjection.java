@@ -41,6 +41,8 @@ import org.jspecify.annotations.Nullable;
  * fields, and no erased events. A file without either line gets the stored form, and causes a
  * warning if one of its types was renamed, changed or removed.
  *
+ * <p>The line {@code -- allow hidden rows} stands for {@link Projection#allowHiddenRows}.
+ *
  * <p>An unquoted event type may contain Unicode letters, digits and the characters {@code
  * _$.:/+@#-}. Put other types in double quotes: {@code -- on "Order Placed"}.
  */
@@ -61,6 +63,9 @@ public final class SqlProjection {
   /** Any other comment that begins with "events" is an ordinary comment. */
   private static final Pattern FORM =
       SqlText.pattern("--\\s*events[\\s:=]+(current|stored)[\\s;]*(?:--.*)?");
+
+  private static final Pattern HIDDEN_ROWS =
+      SqlText.pattern("--\\s*allow\\s+hidden\\s+rows[\\s;]*");
 
   /** A comment that looks like a misspelled directive. */
   private static final Pattern MALFORMED_DIRECTIVE =
@@ -128,6 +133,12 @@ public final class SqlProjection {
     byType(sections)
         .forEach(
             (type, statements) -> handlers.put(type, (values, db) -> run(statements, values, db)));
+    if (SqlText.OPAQUE
+        .matcher(script)
+        .results()
+        .anyMatch(token -> HIDDEN_ROWS.matcher(token.group()).matches())) {
+      projection = projection.allowHiddenRows();
+    }
     return projection.with(new SqlHandlers(form(script), handlers, script));
   }
 

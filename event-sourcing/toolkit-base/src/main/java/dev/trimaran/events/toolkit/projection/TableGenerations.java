@@ -96,7 +96,8 @@ final class TableGenerations {
     // Choose an unused generation number, because an interrupted first start may have left tables
     // behind.
     int last = ProjectionRegistry.generations(db, projection.name()).stream().reduce(0, Math::max);
-    var first = new Ownership(projection.name(), last + 1, projection.version(), taken.epoch());
+    int free = PostgresSchema.nextGeneration(db, projection, last, List.of());
+    var first = new Ownership(projection.name(), free, projection.version(), taken.epoch());
     create(db, projection, first, 1);
     TableNames.sharedObjects(projection.schema())
         .forEach(name -> context.reporter().warnSharedObject(projection.name(), name));
@@ -284,7 +285,9 @@ final class TableGenerations {
               drop(db, projection.name(), generation);
             }
           }
-          var next = new Ownership(projection.name(), last + 1, projection.version(), epoch);
+          List<String> tables = Tables.tableNames(db, projection.name(), current.generation());
+          int free = PostgresSchema.nextGeneration(db, projection, last, tables);
+          var next = new Ownership(projection.name(), free, projection.version(), epoch);
           create(db, projection, next, parts);
           if (context.database().dialect(db) == Dialect.POSTGRESQL) {
             new PostgresAccess(db, projection, current, next).close();

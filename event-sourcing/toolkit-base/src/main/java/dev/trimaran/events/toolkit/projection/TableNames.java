@@ -49,6 +49,9 @@ final class TableNames {
               + IF_NOT_EXISTS
               + ")([^\\s({]++)(?!\\{)");
 
+  private static final Pattern SEQUENCE =
+      SqlText.pattern("\\bCREATE\\s+SEQUENCE\\s+(?:" + IF_NOT_EXISTS + ")?+([^\\s;]+)");
+
   private static final Pattern INDEX =
       SqlText.pattern(
           "CREATE\\s+(?:UNIQUE\\s+)?INDEX\\s+(?:" + IF_NOT_EXISTS + ")?+(?!ON\\s)(\\S+)\\s+ON\\b");
@@ -82,6 +85,13 @@ final class TableNames {
   /** Returns the names of the indexes that a schema creates. */
   static List<String> indexes(List<String> schema) {
     return find(INDEX, schema);
+  }
+
+  /** Returns the names of the sequences that a schema creates for each generation. */
+  static List<String> sequences(List<String> schema) {
+    return find(SEQUENCE, schema).stream()
+        .filter(name -> mentions(name, createdTables(schema)))
+        .toList();
   }
 
   private static List<String> find(Pattern pattern, List<String> statements) {
