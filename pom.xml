@@ -407,6 +407,12 @@
         <artifactId>spring-boot-jdbc</artifactId>
         <version>${spring-boot.version}</version>
       </dependency>
+      <!-- Tests: Spring Boot's order of JPA and deferred SQL scripts -->
+      <dependency>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-jpa</artifactId>
+        <version>${spring-boot.version}</version>
+      </dependency>
       <!-- Tests: read models that JPA maps. These are the versions in Spring Boot 4.1.0. -->
       <dependency>
         <groupId>org.springframework</groupId>

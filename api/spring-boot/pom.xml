@@ -190,6 +190,11 @@
           <scope>test</scope>
         </dependency>
         <dependency>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-jpa</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <groupId>org.hibernate.orm</groupId>
           <artifactId>hibernate-core</artifactId>
           <scope>test</scope>

@@ -1,5 +1,6 @@
 package dev.trimaran.spring;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import brave.Tracing;
@@ -10,14 +11,23 @@ import brave.propagation.Propagation;
 import brave.propagation.TraceContext;
 import dev.trimaran.events.toolkit.EventStore;
 import dev.trimaran.events.toolkit.context.EventContext;
+import dev.trimaran.events.toolkit.decider.Decider;
+import dev.trimaran.events.toolkit.log.AppendResult;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.Read;
+import dev.trimaran.events.toolkit.memory.ManualClock;
 import dev.trimaran.events.toolkit.memory.MemoryEventLog;
+import dev.trimaran.events.toolkit.process.Action;
 import dev.trimaran.events.toolkit.process.HandlerAdmin;
 import dev.trimaran.events.toolkit.process.HandlerBuilder;
 import dev.trimaran.events.toolkit.process.HandlerCall;
+import dev.trimaran.events.toolkit.process.Input;
+import dev.trimaran.events.toolkit.process.ProcessDefinition;
 import dev.trimaran.events.toolkit.process.ProcessListener;
+import dev.trimaran.events.toolkit.projection.JdbcDatabase;
+import dev.trimaran.events.toolkit.projection.Projection;
+import dev.trimaran.events.toolkit.projection.Projector;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.spring.events.EventHandler;
 import dev.trimaran.spring.events.RunningHandlers;
@@ -35,10 +45,15 @@ import io.micrometer.tracing.brave.bridge.W3CPropagation;
 import io.micrometer.tracing.handler.DefaultTracingObservationHandler;
 import io.micrometer.tracing.handler.PropagatingReceiverTracingObservationHandler;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
@@ -232,6 +247,103 @@ class EventHandlersTest {
         parent = span;
       }
     }
+  }
+
+  record Pay(String order) {}
+
+  static class Receipts {
+    @EventHandler("receipt")
+    void receipt(Paid paid) {}
+  }
+
+  /** Pays each order after a day. The command fails while the bank is down. */
+  private static ProcessDefinition<Integer, Placed> billing(AtomicBoolean isBankDown) {
+    Decider<Input<Placed>, Integer, Action> process =
+        Decider.of(
+            0,
+            (input, state) ->
+                List.of(
+                    input instanceof Input.Expired<Placed>(String order, var deadline)
+                        ? new Action.Send("payment", new Pay(order))
+                        : new Action.Remind("due", Duration.ofDays(1))),
+            (state, action) -> state);
+    Decider<Pay, Integer, Event> bank =
+        Decider.of(
+            0,
+            (pay, state) -> {
+              if (isBankDown.get()) {
+                throw new AssertionError("the bank is down");
+              }
+              return List.of(new Paid(pay.order()));
+            },
+            (state, event) -> state);
+    return ProcessDefinition.of("billing", process)
+        .follows(Placed.class, Placed::order)
+        .commands(Pay.class, bank);
+  }
+
+  @Test
+  void aTracePassesThroughAProcessItsDeadlineAndItsRetry() {
+    List<MutableSpan> spans = new CopyOnWriteArrayList<>();
+    var clock = new ManualClock(Instant.now());
+    var isBankDown = new AtomicBoolean(true);
+    traced(new W3CPropagation(), spans)
+        .withBean(Receipts.class)
+        .run(context -> {
+          EventStore bean = context.getBean(EventStore.class);
+          Observation.createNotStarted("request", context.getBean(ObservationRegistry.class))
+              .observe(() -> bean.append("a", ExpectedRevision.ANY, List.of(new Placed("a"))));
+          clock.advance(Duration.ofDays(2));
+          try (var worker = bean.worker(billing(isBankDown), clock)) {
+            while (worker.runOnce(Duration.ZERO)) {}
+            isBankDown.set(false);
+            assertThat(worker.retry("a")).isTrue();
+          }
+          await(context, "receipt", "payment");
+        });
+    MutableSpan request = spans.getFirst();
+    assertThat(spans).allMatch(span -> span.traceId().equals(request.traceId()));
+    List<MutableSpan> calls = tagged(spans, "process", "billing");
+    assertThat(calls).allMatch(span -> request.id().equals(span.parentId()));
+    assertThat(calls).map(span -> span.tag("type")).startsWith("Placed", "deadline", "retry");
+    assertThat(calls.get(1).error()).hasMessage("the bank is down");
+    assertThat(tagged(spans, "handler", "receipt"))
+        .map(MutableSpan::parentId)
+        .containsExactly(calls.get(2).id());
+  }
+
+  @Test
+  void aBatchOfAProjectionRunsInASpanThatRecordsAFailedEvent() {
+    List<MutableSpan> spans = new CopyOnWriteArrayList<>();
+    List<String> current = new CopyOnWriteArrayList<>();
+    traced(new W3CPropagation(), spans)
+        .withBean(
+            DataSource.class,
+            () -> new JdbcDatabase("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1"))
+        .run(context -> {
+          Tracer tracer = context.getBean(Tracer.class);
+          Projection orders =
+              Projection.named("orders")
+                  .on(
+                      Placed.class,
+                      (e, db) ->
+                          current.add(requireNonNull(tracer.currentSpan()).context().spanId()))
+                  .on(Paid.class, (e, db) -> db.update("no SQL"));
+          try (var running = context.getBean(Projector.class).inline(orders)) {
+            for (Event event : List.of(new Placed("a"), new Paid("a"))) {
+              var written =
+                  (AppendResult.Written) store.append("a", ExpectedRevision.ANY, List.of(event));
+              assertThat(running.await(written.position(), Await.TIMEOUT)).isTrue();
+            }
+          }
+        });
+    List<MutableSpan> batches = tagged(spans, "projection", "orders");
+    assertThat(batches).map(span -> span.error() != null).containsExactly(false, true);
+    assertThat(current).containsExactly(batches.getFirst().id());
+  }
+
+  private static List<MutableSpan> tagged(List<MutableSpan> spans, String tag, String value) {
+    return spans.stream().filter(span -> value.equals(span.tag(tag))).toList();
   }
 
   private ApplicationContextRunner traced(Propagation.Factory format, List<MutableSpan> spans) {

@@ -4,7 +4,9 @@ import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
 import dev.trimaran.events.toolkit.projection.Projection;
 import dev.trimaran.events.toolkit.projection.Projector;
 import dev.trimaran.spring.lifecycle.BeanNames;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -28,12 +30,41 @@ final class AfterMigrations implements BeanFactoryPostProcessor {
   static final String INITIALIZER =
       "org.springframework.boot.sql.init.dependency.DatabaseInitializerDetector";
 
+  private static final String SCRIPTS =
+      "org.springframework.boot.sql.init.AbstractScriptDatabaseInitializer";
+
+  /** False if any initializer, even a deferred script, may have to create the log's schema. */
+  private final boolean logCreatesSchema;
+
+  AfterMigrations(boolean logCreatesSchema) {
+    this.logCreatesSchema = logCreatesSchema;
+  }
+
   @Override
   public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
     String[] initializers = initializers(beans);
-    delay(beans, beans.getBeanNamesForType(Projector.class, true, false), initializers);
-    delay(beans, beans.getBeanNamesForType(PostgresEventLog.class, true, false), initializers);
+    String[] migrations = withoutDeferred(beans, initializers);
+    delay(beans, beans.getBeanNamesForType(Projector.class, true, false), migrations);
+    delay(
+        beans,
+        beans.getBeanNamesForType(PostgresEventLog.class, true, false),
+        logCreatesSchema ? migrations : initializers);
     delay(beans, waitingJpa(beans), beans.getBeanNamesForType(ReadModelSetup.class, true, false));
+  }
+
+  /**
+   * With {@code spring.jpa.defer-datasource-initialization}, JPA counts as an initializer, and the
+   * scripts follow it. The read models must precede both, or Hibernate creates a table with the
+   * name of their view.
+   */
+  private static String[] withoutDeferred(
+      ConfigurableListableBeanFactory beans, String[] initializers) {
+    List<String> remaining = new ArrayList<>(List.of(initializers));
+    boolean isDeferred = remaining.removeAll(List.of(waitingJpa(beans)));
+    if (isDeferred) {
+      remaining.removeAll(BeanNames.ofType(beans, SCRIPTS).toList());
+    }
+    return remaining.toArray(String[]::new);
   }
 
   static String[] initializers(ConfigurableListableBeanFactory beans) {

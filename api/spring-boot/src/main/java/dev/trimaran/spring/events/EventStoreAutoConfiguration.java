@@ -2,6 +2,7 @@ package dev.trimaran.spring.events;
 
 import dev.trimaran.events.toolkit.EventStore;
 import dev.trimaran.events.toolkit.log.EventLog;
+import dev.trimaran.events.toolkit.memory.ManualClock;
 import dev.trimaran.events.toolkit.memory.MemoryEventLog;
 import dev.trimaran.events.toolkit.process.HandlerListener;
 import dev.trimaran.events.toolkit.process.ProcessDefinition;
@@ -29,6 +30,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MutuallyExclusiveConfigurationPropertiesException;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
@@ -60,10 +62,11 @@ class EventStoreAutoConfiguration {
   EventLog eventLog(
       EventStoreProperties properties,
       ObjectProvider<SslBundles> bundles,
-      Environment environment) {
+      Environment environment,
+      TestClock clock) {
     BuildTimeChoice.check(environment, "in a Trimaran store");
     if (properties.inMemory()) {
-      return new MemoryEventLog();
+      return clock.open(MemoryEventLog::new);
     }
     Path directory = properties.directory();
     if (directory == null) {
@@ -84,7 +87,8 @@ class EventStoreAutoConfiguration {
   @ConditionalOnMissingBean
   @ConditionalOnBean(EventSerializer.class)
   @Conditional(OnEventLogProperties.None.class)
-  EventLog memoryEventLog(Environment environment, ConfigurableListableBeanFactory beans) {
+  EventLog memoryEventLog(
+      Environment environment, ConfigurableListableBeanFactory beans, TestClock clock) {
     BuildTimeChoice.check(environment, "in memory", "in-memory", "endpoints", "directory");
     var selection = new ClusterSelection(environment, beans);
     if (selection.hasCluster()
@@ -98,7 +102,22 @@ class EventStoreAutoConfiguration {
             + " trimaran.events.postgresql.enabled,"
             + " trimaran.events.directory or trimaran.events.endpoints to keep them, or"
             + " trimaran.events.in-memory=true to confirm this choice.");
-    return new MemoryEventLog();
+    return clock.open(MemoryEventLog::new);
+  }
+
+  @Bean
+  TestClock trimaranTestClock(ObjectProvider<ManualClock> clocks) {
+    return new TestClock(clocks);
+  }
+
+  @Bean
+  static EventStorePostProcessor trimaranDeadlineClock(ObjectProvider<TestClock> clock) {
+    return new EventStorePostProcessor(store -> clock.getObject().applyTo(store));
+  }
+
+  @Bean
+  TestEvents trimaranTestEvents(ConfigurableListableBeanFactory beans) {
+    return new TestEvents(beans);
   }
 
   /**
@@ -200,8 +219,11 @@ class EventStoreAutoConfiguration {
   }
 
   @Bean
-  static BeanFactoryPostProcessor trimaranProjectorsAfterMigrations() {
-    return new AfterMigrations();
+  static BeanFactoryPostProcessor trimaranProjectorsAfterMigrations(Environment environment) {
+    return new AfterMigrations(
+        Binder.get(environment)
+            .bind("trimaran.events.postgresql.create-schema", Boolean.class)
+            .orElse(true));
   }
 
   /**

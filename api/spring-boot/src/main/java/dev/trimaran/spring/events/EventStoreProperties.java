@@ -86,6 +86,8 @@ record EventStoreProperties(
    * @param enabled Whether to store events in the database of the application's DataSource.
    * @param schema Database schema of the log's tables.
    * @param createSchema Whether to create the schema if it is missing.
+   * @param disposable Whether TestEvents.reset may delete all events and empty the read models. Set
+   *     it only in tests.
    * @param lockTimeout How long an append waits for another transaction that has appended.
    * @param pollInterval How often subscribers check for events if no notification arrives.
    * @param poolSize Maximum number of connections in the log's own HikariCP pool, which has the
@@ -96,6 +98,7 @@ record EventStoreProperties(
       @DefaultValue("false") boolean enabled,
       @DefaultValue("trimaran") String schema,
       @DefaultValue("true") boolean createSchema,
+      @DefaultValue("false") boolean disposable,
       @DefaultValue("5s") Duration lockTimeout,
       @DefaultValue("250ms") Duration pollInterval,
       @Nullable Integer poolSize) {}

@@ -5,12 +5,14 @@ import dev.trimaran.events.toolkit.context.EventContext;
 import dev.trimaran.events.toolkit.context.Metadata;
 import dev.trimaran.events.toolkit.context.MetadataSource;
 import dev.trimaran.events.toolkit.process.HandlerListener;
+import dev.trimaran.events.toolkit.projection.Projector;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.tracing.Span;
 import io.micrometer.tracing.TraceContext;
 import io.micrometer.tracing.Tracer;
 import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -18,7 +20,9 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Passes a command's trace and the application's metadata to the handlers of its events. */
+/**
+ * Passes a command's trace and the application's metadata to the workers that follow its events.
+ */
 @AutoConfiguration(
     afterName = {
       "org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration",
@@ -31,6 +35,28 @@ class EventTracingAutoConfiguration {
   @ConditionalOnBean(ObservationRegistry.class)
   HandlerListener trimaranHandlerObservations(ObservationRegistry registry) {
     return new HandlerObservations(registry);
+  }
+
+  @Bean
+  @ConditionalOnBean(ObservationRegistry.class)
+  static EventStorePostProcessor trimaranProcessObservations(
+      ObjectProvider<ObservationRegistry> registry) {
+    return new EventStorePostProcessor(
+        store -> store.reportingTo(new WorkerObservations.Processes(registry.getObject())));
+  }
+
+  @Bean
+  @ConditionalOnBean(ObservationRegistry.class)
+  static BeanPostProcessor trimaranProjectionObservations(
+      ObjectProvider<ObservationRegistry> registry) {
+    return new BeanPostProcessor() {
+      @Override
+      public Object postProcessAfterInitialization(Object bean, String name) {
+        return bean instanceof Projector projector
+            ? projector.reportingTo(new WorkerObservations.Projections(registry.getObject()))
+            : bean;
+      }
+    };
   }
 
   @Bean

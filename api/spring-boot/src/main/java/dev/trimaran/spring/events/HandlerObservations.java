@@ -15,6 +15,16 @@ record HandlerObservations(ObservationRegistry registry) implements HandlerListe
   @Override
   public void around(HandlerCall call, Invocation invocation) throws Exception {
     EventContext event = EventContext.current();
+    continuing(event, "trimaran.handler.call", registry)
+        .contextualName(call.handler() + " process")
+        .lowCardinalityKeyValue("handler", call.handler())
+        .lowCardinalityKeyValue("type", call.recorded().type())
+        .highCardinalityKeyValue("stream", call.stream())
+        .<Exception>observeChecked(invocation::proceed);
+  }
+
+  /** Creates an observation whose parent is the span that has written an event. */
+  static Observation continuing(EventContext event, String name, ObservationRegistry registry) {
     var received = new ReceiverContext<Map<String, String>>(Map::get);
     received.setCarrier(
         event
@@ -23,13 +33,8 @@ record HandlerObservations(ObservationRegistry registry) implements HandlerListe
             .flatMap(value -> EventContext.NONE.withTraceParent(value).traceParent())
             .map(HandlerObservations::headers)
             .orElse(Map.of()));
-    Observation.createNotStarted("trimaran.handler.call", () -> received, registry)
-        .contextualName(call.handler() + " process")
-        .lowCardinalityKeyValue("handler", call.handler())
-        .lowCardinalityKeyValue("type", call.recorded().type())
-        .highCardinalityKeyValue("stream", call.stream())
-        .highCardinalityKeyValue("correlation.id", event.correlationId().orElse(""))
-        .<Exception>observeChecked(invocation::proceed);
+    return Observation.createNotStarted(name, () -> received, registry)
+        .highCardinalityKeyValue("correlation.id", event.correlationId().orElse(""));
   }
 
   /** Offers both formats that Spring Boot supports, because a tracer may accept only one. */

@@ -110,13 +110,18 @@ class PostgresEventLogAutoConfiguration {
   @Bean
   @Conditional(NotInMemory.class)
   @ConditionalOnMissingBean(EventLog.class)
-  PostgresEventLog eventLog(PostgresConnections connections, EventStoreProperties properties) {
+  PostgresEventLog eventLog(
+      PostgresConnections connections, EventStoreProperties properties, TestClock clock) {
     EventStoreProperties.Postgresql options = properties.postgresql();
-    var log = PostgresEventLog.builder(connections.log()).createSchema(options.createSchema());
+    var log =
+        PostgresEventLog.builder(connections.log())
+            .createSchema(options.createSchema())
+            .disposable(options.disposable());
     log = set("postgresql.schema", options.schema(), log::schema);
     log = set("postgresql.lock-timeout", options.lockTimeout(), log::lockTimeout);
     log = set("postgresql.poll-interval", options.pollInterval(), log::pollInterval);
-    return set("timeout", properties.timeout(), log::timeout).open();
+    var configured = set("timeout", properties.timeout(), log::timeout);
+    return clock.open(source -> configured.clock(source).open());
   }
 
   private static <T, B> B set(String property, T value, Function<T, B> setter) {

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.SmartLifecycle;
 
@@ -73,6 +74,16 @@ public final class RunningProjections implements SmartLifecycle {
     toStart.forEach(projection -> managed.add(projection.name()));
     runs.start(toStart, Projection::name, projection -> projectors.getObject().async(projection));
     setup.ifAvailable(ReadModelSetup::close);
+  }
+
+  /** A reset empties only the read models of projections that run, even if only inline. */
+  synchronized void startInlineIfStopped(Consumer<RunningProjection> started) {
+    Projector projector = projectors.getIfUnique();
+    if (!isRunning() && projector != null) {
+      projections.stream()
+          .filter(this::shouldStart)
+          .forEach(projection -> started.accept(projector.detached().inline(projection)));
+    }
   }
 
   private boolean shouldStart(Projection projection) {

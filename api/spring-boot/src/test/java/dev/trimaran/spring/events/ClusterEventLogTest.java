@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.client.Trimaran;
+import dev.trimaran.events.toolkit.memory.ManualClock;
 import dev.trimaran.io.loopback.FreePorts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,9 +43,10 @@ class ClusterEventLogTest {
   })
   void aMemoryLogChosenAtBuildTimeRejectsThePropertiesOfAnotherLog(String name, String value) {
     var properties = new MockEnvironment().withProperty("trimaran." + name, value);
-    assertThatThrownBy(() ->
-            new EventStoreAutoConfiguration()
-                .memoryEventLog(properties, new DefaultListableBeanFactory()))
+    var beans = new DefaultListableBeanFactory();
+    var clock = new TestClock(beans.getBeanProvider(ManualClock.class));
+    assertThatThrownBy(
+            () -> new EventStoreAutoConfiguration().memoryEventLog(properties, beans, clock))
         .hasMessageContainingAll(name, "AOT");
   }
 }

@@ -19,14 +19,19 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceInitializationAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -145,6 +150,23 @@ class ReadModelSetupTest {
         .withUserConfiguration(Jpa.class)
         .withPropertyValues("ddl-auto=create-drop")
         .run(context -> listAndAwait(context, "books", "b1"));
+  }
+
+  @Test
+  void createsTheTablesBeforeJpaWhenTheSqlScriptsAreDeferred(@TempDir Path directory)
+      throws IOException {
+    Path script = Files.writeString(directory.resolve("data.sql"), "CREATE TABLE seeded (id INT)");
+    release(2)
+        .withConfiguration(AutoConfigurations.of(DataSourceInitializationAutoConfiguration.class))
+        .withUserConfiguration(Jpa.class)
+        .withBean(EventStore.class, () -> EventStore.over(log, EVENTS))
+        .withPropertyValues(
+            "ddl-auto=update",
+            "spring.jpa.defer-datasource-initialization=true",
+            "spring.sql.init.mode=always",
+            "spring.sql.init.data-locations=" + script.toUri())
+        .run(context -> listAndAwait(context, "books", "b1"));
+    assertThat(ids("seeded")).isEmpty();
   }
 
   @Test

@@ -32,6 +32,7 @@ import dev.trimaran.events.toolkit.serialization.EventSerializer;
 import dev.trimaran.events.toolkit.snapshot.SnapshotSession;
 import dev.trimaran.events.toolkit.snapshot.SnapshotStore;
 import dev.trimaran.events.toolkit.snapshot.Snapshots;
+import dev.trimaran.events.toolkit.worker.WorkerClock;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -67,7 +68,8 @@ public final class EventStore implements AutoCloseable {
       List<HandlerListener> handlerListeners,
       EventSerializer writer,
       @Nullable HandlerGroup handlers,
-      TagAudit tags) {}
+      TagAudit tags,
+      InstantSource clock) {}
 
   private EventStore(
       EventLog log,
@@ -100,7 +102,8 @@ public final class EventStore implements AutoCloseable {
             List.of(),
             events,
             new HandlerGroup(log, events),
-            new TagAudit(log, events, System::nanoTime)));
+            new TagAudit(log, events, System::nanoTime),
+            InstantSource.system()));
   }
 
   /** Returns a store that uses the same log and retries conflicts according to the given policy. */
@@ -120,6 +123,9 @@ public final class EventStore implements AutoCloseable {
 
   /** Returns a store whose {@linkplain #worker workers} also report to the given listener. */
   public EventStore reportingTo(ProcessListener listener) {
+    if (extensions.processListeners().contains(listener)) {
+      return this;
+    }
     List<ProcessListener> allListeners = new ArrayList<>(extensions.processListeners());
     allListeners.add(listener);
     return with(allListeners, extensions.handlerListeners(), extensions.writer());
@@ -172,7 +178,33 @@ public final class EventStore implements AutoCloseable {
         events,
         retries,
         snapshots,
-        new Extensions(List.of(), List.of(), extensions.writer(), null, extensions.tags()));
+        new Extensions(
+            List.of(),
+            List.of(),
+            extensions.writer(),
+            null,
+            extensions.tags(),
+            extensions.clock()));
+  }
+
+  /**
+   * Returns a store whose {@linkplain #worker(ProcessDefinition) workers} use a test's clock for
+   * deadlines. Leases and call timeouts stay in real time. Give the log the same clock, because a
+   * deadline counts from the timestamp of an event.
+   */
+  public EventStore withClock(InstantSource clock) {
+    return new EventStore(
+        log,
+        events,
+        retries,
+        snapshots,
+        new Extensions(
+            extensions.processListeners(),
+            extensions.handlerListeners(),
+            extensions.writer(),
+            extensions.handlers(),
+            extensions.tags(),
+            new WorkerClock.ForDeadlines(clock)));
   }
 
   private EventStore with(
@@ -185,7 +217,12 @@ public final class EventStore implements AutoCloseable {
         retries,
         snapshots,
         new Extensions(
-            processListeners, handlerListeners, writer, extensions.handlers(), extensions.tags()));
+            processListeners,
+            handlerListeners,
+            writer,
+            extensions.handlers(),
+            extensions.tags(),
+            extensions.clock()));
   }
 
   /**
@@ -447,7 +484,7 @@ public final class EventStore implements AutoCloseable {
    * nothing until it is started.
    */
   public <S, E> ProcessWorker<S, E> worker(ProcessDefinition<S, E> processes) {
-    return worker(processes, InstantSource.system());
+    return worker(processes, extensions.clock());
   }
 
   /**

@@ -95,8 +95,8 @@ public interface EventLog extends AutoCloseable {
 
   /**
    * Returns the {@code host:port} addresses that this log connects to, or an empty list if it has
-   * none. A log that wraps another log should delegate this method, because a test cluster finds
-   * its projections and process workers by their addresses.
+   * none. A log that wraps another log should delegate this method, because a test that resets a
+   * store finds its workers by their addresses. A PostgreSQL log returns opaque names instead.
    */
   default List<String> endpoints() {
     return List.of();

@@ -264,6 +264,19 @@ final class Connections {
     }
   }
 
+  /** Runs statements in one READ COMMITTED transaction, on a connection in auto-commit mode. */
+  static <T> T transaction(Connection connection, Work<T> work) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute("BEGIN ISOLATION LEVEL READ COMMITTED");
+      T result = work.run(connection);
+      statement.execute("COMMIT");
+      return result;
+    } catch (SQLException | RuntimeException e) {
+      rollBack(connection);
+      throw e;
+    }
+  }
+
   /** Ends a failed transaction that a BEGIN statement started. Returns false if that fails too. */
   static boolean rollBack(Connection connection) {
     try (Statement statement = connection.createStatement()) {

@@ -12,9 +12,12 @@ import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.Timeouts;
+import dev.trimaran.events.toolkit.reset.EventStoreResets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -62,12 +65,20 @@ public final class PostgresEventLog implements EventLog {
   private final GroupCommit commits;
   private final HighWaterMark mark;
   private final OwnTransactions transactions;
+  private final Timestamps timestamps;
+  private final boolean isDisposable;
 
-  private PostgresEventLog(Builder builder, Connections connections, Schema schema) {
+  /** The names of the log in its database, and of this instance. */
+  private final List<String> endpoints;
+
+  private PostgresEventLog(Builder builder, Connections connections, Schema schema, String name) {
     this.connections = connections;
     this.schema = schema;
     mark = new HighWaterMark(schema);
     transactions = new OwnTransactions(schema);
+    timestamps = new Timestamps(schema, builder.clock);
+    isDisposable = builder.isDisposable;
+    endpoints = List.of(name, name + "/" + UUID.randomUUID());
     lockTimeout = builder.lockTimeout;
     timeout = builder.timeout;
     wakeups = new Wakeups(connections, schema, builder.pollInterval);
@@ -122,6 +133,7 @@ public final class PostgresEventLog implements EventLog {
         schema,
         mark,
         transactions,
+        timestamps,
         lockTimeout,
         timeout);
   }
@@ -162,7 +174,10 @@ public final class PostgresEventLog implements EventLog {
   }
 
   private AppendResult attempt(Append append, boolean inDoubt) throws SQLException {
-    AppendResult result = commits.append(append);
+    AppendResult result =
+        timestamps.areFromServer()
+            ? commits.append(append)
+            : connections.use(connection -> appendAndStamp(connection, append));
     if (inDoubt
         && result instanceof AppendResult.Refused(var violations)
         && violations.stream().allMatch(PostgresEventLog::isPremature)) {
@@ -173,6 +188,15 @@ public final class PostgresEventLog implements EventLog {
               + "IDs");
     }
     return result;
+  }
+
+  private AppendResult appendAndStamp(Connection connection, Append append) throws SQLException {
+    var call = new AppendCall(List.of(append));
+    return Connections.transaction(
+        connection,
+        same ->
+            timestamps.apply(
+                same, append, call.execute(same, schema, mark, lockTimeout, false).getFirst()));
   }
 
   /** Returns whether later appends could still fulfill the expectation. */
@@ -229,6 +253,40 @@ public final class PostgresEventLog implements EventLog {
       });
     }
     return erased;
+  }
+
+  /**
+   * Deletes all events, snapshots, checkpoints and deadlines, so that a test starts with an empty
+   * log. The workers of every instance of this log in this JVM restart, and their read models are
+   * emptied. This instance's workers get the leases. Positions continue instead of starting again.
+   * The database role needs only the privileges to read and change rows.
+   *
+   * @throws IllegalStateException if the log is not {@linkplain Builder#disposable disposable}
+   * @throws EventLogException if the events cannot be deleted
+   * @throws dev.trimaran.events.toolkit.projection.ProjectionException if a read model cannot be
+   *     emptied, for example because an open transaction has read it
+   */
+  public void reset() {
+    if (!isDisposable) {
+      throw new IllegalStateException(
+          "a reset deletes all events, but the database is not marked as disposable; in a test, set"
+              + " trimaran.events.postgresql.disposable=true, or call disposable(true) if you build"
+              + " the PostgresEventLog yourself");
+    }
+    List<RuntimeException> failures = new ArrayList<>();
+    Connections.Work<Long> delete = same -> Resets.deleteAll(same, schema, lockTimeout);
+    EventStoreResets.run(
+        endpoints,
+        () -> erase(connection -> Connections.transaction(connection, delete)),
+        failures::add);
+    if (!failures.isEmpty()) {
+      throw failures.getFirst();
+    }
+  }
+
+  @Override
+  public List<String> endpoints() {
+    return endpoints;
   }
 
   private boolean hasErasedProcess() {
@@ -288,6 +346,8 @@ public final class PostgresEventLog implements EventLog {
     private final DataSource dataSource;
     private Schema schema = new Schema(DEFAULT_SCHEMA);
     private boolean createSchema = true;
+    private boolean isDisposable;
+    private InstantSource clock = InstantSource.system();
     private Duration lockTimeout = Duration.ofSeconds(5);
     private Duration timeout = Duration.ofSeconds(30);
     private Duration pollInterval = Duration.ofMillis(250);
@@ -333,6 +393,21 @@ public final class PostgresEventLog implements EventLog {
       return this;
     }
 
+    /** Sets whether a test may {@linkplain #reset delete all events}. The default is false. */
+    public Builder disposable(boolean disposable) {
+      isDisposable = disposable;
+      return this;
+    }
+
+    /**
+     * Sets a test's clock, which then timestamps the events instead of the database server. With
+     * such a clock, concurrent appends do not share a commit.
+     */
+    public Builder clock(InstantSource source) {
+      clock = Objects.requireNonNull(source, "source");
+      return this;
+    }
+
     private static Duration checked(String name, Duration duration) {
       Checks.argument(
           duration.compareTo(Duration.ofMillis(1)) >= 0
@@ -350,11 +425,12 @@ public final class PostgresEventLog implements EventLog {
     public PostgresEventLog open() {
       var connections = new Connections(dataSource, timeout, lockTimeout);
       var opened = new Schema(schema.name());
-      connections.query(connection -> {
-        opened.prepare(connection, createSchema);
-        return opened;
-      });
-      return new PostgresEventLog(this, connections, opened);
+      String name =
+          connections.query(connection -> {
+            opened.prepare(connection, createSchema);
+            return Resets.nameOf(connection, opened);
+          });
+      return new PostgresEventLog(this, connections, opened, name);
     }
   }
 }

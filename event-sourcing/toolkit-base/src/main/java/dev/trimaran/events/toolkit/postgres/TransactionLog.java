@@ -24,6 +24,7 @@ record TransactionLog(
     Schema schema,
     HighWaterMark mark,
     OwnTransactions transactions,
+    Timestamps timestamps,
     Duration lockTimeout,
     Duration idleTimeout)
     implements EventLog {
@@ -57,11 +58,13 @@ record TransactionLog(
         schema.require(connection, Schema.ERASURE, "an event with a $subject");
       }
       mark.checkReached(connection, append.condition());
-      return schema.has(Schema.APPEND_IN_TRANSACTION)
-          ? call.executeIn(this)
-          : write(
-              same -> call.execute(same, schema, mark, lockTimeout, false).getFirst(),
-              AppendResult.Written.class::isInstance);
+      AppendResult result =
+          schema.has(Schema.APPEND_IN_TRANSACTION)
+              ? call.executeIn(this)
+              : write(
+                  same -> call.execute(same, schema, mark, lockTimeout, false).getFirst(),
+                  AppendResult.Written.class::isInstance);
+      return timestamps.apply(connection, append, result);
     } catch (SQLException e) {
       throw Failures.translate(e);
     }

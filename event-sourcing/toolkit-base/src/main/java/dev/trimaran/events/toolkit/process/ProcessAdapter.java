@@ -88,7 +88,8 @@ final class ProcessAdapter<S, E> extends LogAdapter {
     this.reports =
         new ProcessReports(
             definition.name(),
-            call -> Objects.requireNonNull(worker).post(() -> notifyListeners(call)));
+            call -> Objects.requireNonNull(worker).post(() -> notifyListeners(call)),
+            setup.listeners());
     if (settings().types().stream().anyMatch(setup.events().subjectTypes()::contains)) {
       reports.followsSubjects();
     }

@@ -1,15 +1,30 @@
 package dev.trimaran.events.toolkit.process;
 
+import dev.trimaran.events.toolkit.context.EventContext;
 import dev.trimaran.events.toolkit.status.HungCall;
 import dev.trimaran.events.toolkit.status.Lag;
+import dev.trimaran.events.toolkit.status.WorkScope;
 import java.util.List;
 
 /**
  * Receives progress and failure notifications from a {@link ProcessWorker}, for metrics and alerts.
- * The methods run one at a time on the worker's threads, and must return quickly. Exceptions that
- * they throw are logged.
+ * Except for {@link #handling}, the methods run one at a time on the worker's threads. They must
+ * return quickly. Exceptions that they throw are logged.
  */
 public interface ProcessListener {
+
+  /**
+   * Called on the thread that is about to pass an input to a process and to execute its commands,
+   * for example to begin a span. Calls for different processes can overlap.
+   *
+   * @param key the ID of the process instance
+   * @param type the simple name of the event's class, {@code deadline}, or {@code retry} for
+   *     commands that were left unfinished
+   * @param context the input's correlation ID and trace context
+   */
+  default WorkScope handling(String process, String key, String type, EventContext context) {
+    return WorkScope.NONE;
+  }
 
   /**
    * Called after the worker has processed events or has briefly waited for new events.

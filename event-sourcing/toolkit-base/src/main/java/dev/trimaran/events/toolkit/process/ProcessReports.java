@@ -1,5 +1,7 @@
 package dev.trimaran.events.toolkit.process;
 
+import dev.trimaran.events.toolkit.context.EventContext;
+import dev.trimaran.events.toolkit.worker.WorkScopes;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.function.Consumer;
@@ -11,18 +13,34 @@ final class ProcessReports {
 
   private final String name;
   private final Consumer<Consumer<ProcessListener>> listeners;
+  private final List<ProcessListener> tracers;
   private boolean followsSubjects;
   private @Nullable Class<?> storedWithoutSubject;
   private boolean hasWarned;
 
-  ProcessReports(String name, Consumer<Consumer<ProcessListener>> listeners) {
+  ProcessReports(
+      String name, Consumer<Consumer<ProcessListener>> listeners, List<ProcessListener> tracers) {
     this.name = name;
+    this.tracers = tracers;
     this.listeners = listeners;
   }
 
   static String describeRejection(String name, String key, Object command, String reason) {
     return "the command %s was rejected, and process %s of %s cannot react because it has ended: %s"
         .formatted(command.getClass().getSimpleName(), key, name, reason);
+  }
+
+  /** Runs the work on an input in the scopes of the listeners. */
+  void trace(String key, String type, EventContext context, Runnable work) {
+    var scopes = new WorkScopes(tracers, listener -> listener.handling(name, key, type, context));
+    try {
+      work.run();
+    } catch (RuntimeException | Error e) {
+      scopes.failed(e instanceof MonitoredDecider.Failure wrapper ? wrapper.thrown() : e);
+      throw e;
+    } finally {
+      scopes.close();
+    }
   }
 
   void rejected(String key, Object command, String reason) {

@@ -84,6 +84,15 @@ final class ProcessRunner<S, E> {
     monitor.input(offered.id().toString());
     catchUp();
     Delivery<E> input = instance.resolve(offered);
+    String type =
+        input.input() instanceof Input.Happened<E>(E event)
+            ? event.getClass().getSimpleName()
+            : "deadline";
+    reports.trace(
+        history.process(), type, input.context(), () -> deliver(input, position, unseenFrom));
+  }
+
+  private void deliver(Delivery<E> input, long position, long unseenFrom) {
     RecordedStep late = lateStep(unseenFrom);
     if (late != null) {
       open.begin(history, late, position);
@@ -113,7 +122,11 @@ final class ProcessRunner<S, E> {
           () -> history.stepOf(id) == null,
           () -> history.write(ProcessStep.empty(definition.name(), history.process(), id)));
     }
-    executeFrom(work.from(), work);
+    RecordedStep first = history.firstStepFrom(work.from());
+    if (first != null) {
+      reports.trace(
+          history.process(), "retry", first.context(), () -> executeFrom(work.from(), work));
+    }
     finish(work);
   }
 

@@ -9,6 +9,7 @@ import dev.trimaran.events.toolkit.status.WorkerException;
 import dev.trimaran.events.toolkit.worker.Adapter;
 import dev.trimaran.events.toolkit.worker.CallMonitor;
 import dev.trimaran.events.toolkit.worker.EventPayload;
+import dev.trimaran.events.toolkit.worker.WorkScopes;
 import dev.trimaran.events.toolkit.worker.WorkerClock;
 import dev.trimaran.events.toolkit.worker.core.Coverage;
 import dev.trimaran.events.toolkit.worker.core.Result;
@@ -88,6 +89,7 @@ final class LiveProjection extends ProjectionAdapter implements Adapter.Committi
       return new Result.Committed(0);
     }
     RecordedEvent event = monitor.held().current(EventPayload.eventOf(commit.items().getFirst()));
+    WorkScopes scopes = context.reporter().applying(projection.name(), commit.items());
     try (Connection db = context.database().open()) {
       Dialect dialect = context.database().dialect(db);
       monitor.onAbandon(() -> dialect.abort(db));
@@ -101,6 +103,8 @@ final class LiveProjection extends ProjectionAdapter implements Adapter.Committi
       monitor.checkNotAbandoned();
       context.reporter().skipped(projection.name(), event, e);
       lastFailure = monitor.personalData().retained(e, Quarantine.MAX_FAILURE_LENGTH);
+    } finally {
+      scopes.close();
     }
     position = event.position() + 1;
     return new Result.Committed(1);

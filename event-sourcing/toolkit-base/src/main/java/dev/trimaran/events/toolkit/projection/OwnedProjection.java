@@ -12,6 +12,7 @@ import dev.trimaran.events.toolkit.worker.history.History;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +35,9 @@ final class OwnedProjection extends ProjectionAdapter {
    */
   static final int INLINE = 0;
 
+  /** The thread that resets the log may have an open transaction that has read the tables. */
+  private static final Duration RESET_LOCK_TIMEOUT = Duration.ofSeconds(5);
+
   final TableGenerations generations;
   final AutomaticRetries retries;
   final int workers;
@@ -52,10 +56,7 @@ final class OwnedProjection extends ProjectionAdapter {
   private volatile boolean isStandby;
   private volatile List<CheckpointDetails.Row> verified = List.of();
 
-  /**
-   * Creates an adapter. Tables are stale if a test cluster has reset the store since they were
-   * built.
-   */
+  /** Creates an adapter. Tables are stale if a test has reset the store since they were built. */
   OwnedProjection(
       ProjectionContext context,
       TableGenerations generations,
@@ -77,14 +78,33 @@ final class OwnedProjection extends ProjectionAdapter {
       if (hasStaleTables) {
         context
             .database()
-            .transaction(db ->
-                PostgresSchema.emptyUnlessDroppable(db, projection.name())
-                    || TableGenerations.delete(
-                        db, context.database().dialect(db), projection.name()));
+            .transaction(db -> {
+              Dialect dialect = context.database().dialect(db);
+              dialect.setLockTimeout(db, RESET_LOCK_TIMEOUT);
+              return PostgresSchema.emptyUnlessDroppable(db, projection.name())
+                  || TableGenerations.delete(db, dialect, projection.name());
+            });
         hasStaleTables = false;
       }
     } finally {
       lock.unlock();
+    }
+  }
+
+  @Override
+  public void discardStaleData() {
+    try {
+      prepare();
+    } catch (SQLException e) {
+      if ("55P03".equals(e.getSQLState())) { // lock_not_available
+        throw new ProjectionException(
+            "cannot reset "
+                + projection.name()
+                + ", because an open transaction has used its tables: reset before the test's"
+                + " transaction queries a read model",
+            e);
+      }
+      throw Projector.wrapFailure("reset", projection.name(), e);
     }
   }
 

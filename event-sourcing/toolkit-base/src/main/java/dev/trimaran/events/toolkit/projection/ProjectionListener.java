@@ -2,6 +2,7 @@ package dev.trimaran.events.toolkit.projection;
 
 import dev.trimaran.events.toolkit.status.HungCall;
 import dev.trimaran.events.toolkit.status.Lag;
+import dev.trimaran.events.toolkit.status.WorkScope;
 import java.util.List;
 
 /**
@@ -10,6 +11,16 @@ import java.util.List;
  * must be thread-safe and return quickly. Exceptions that they throw are logged.
  */
 public interface ProjectionListener {
+
+  /**
+   * Called on the thread that is about to apply a batch of events, for example to begin a span. The
+   * batches of a rebuild are not reported.
+   *
+   * @param position the position of the batch's first event
+   */
+  default WorkScope applying(String projection, long position) {
+    return WorkScope.NONE;
+  }
 
   /**
    * Called after a worker has processed events or has waited about one second for new events.

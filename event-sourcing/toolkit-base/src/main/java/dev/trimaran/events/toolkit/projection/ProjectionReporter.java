@@ -4,6 +4,8 @@ import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
 import dev.trimaran.events.toolkit.status.HungCall;
 import dev.trimaran.events.toolkit.status.Lag;
+import dev.trimaran.events.toolkit.worker.WorkScopes;
+import dev.trimaran.events.toolkit.worker.core.Item;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -34,7 +36,15 @@ final class ProjectionReporter {
 
   ProjectionReporter plusListener(ProjectionListener other) {
     return new ProjectionReporter(
-        onQuarantine, Stream.concat(listeners.stream(), Stream.of(other)).toList());
+        onQuarantine, Stream.concat(listeners.stream(), Stream.of(other)).distinct().toList());
+  }
+
+  /** Begins the listeners' scopes for a batch. A batch that only moves the checkpoint has none. */
+  WorkScopes applying(String projection, List<Item> batch) {
+    return new WorkScopes(
+        batch.isEmpty() ? List.of() : listeners,
+        (ProjectionListener listener) ->
+            listener.applying(projection, batch.getFirst().position()));
   }
 
   boolean hasListeners() {

@@ -6,6 +6,7 @@ import dev.trimaran.events.toolkit.status.HungCall;
 import dev.trimaran.events.toolkit.worker.Adapter;
 import dev.trimaran.events.toolkit.worker.CallMonitor;
 import dev.trimaran.events.toolkit.worker.EventPayload;
+import dev.trimaran.events.toolkit.worker.WorkScopes;
 import dev.trimaran.events.toolkit.worker.core.Coverage;
 import dev.trimaran.events.toolkit.worker.core.Result;
 import dev.trimaran.events.toolkit.worker.core.Task;
@@ -216,6 +217,7 @@ final class ProjectionSession implements Adapter.CommittingSession {
     int part = commit.partition();
     List<RecordedEvent> events = commit.items().stream().map(EventPayload::eventOf).toList();
     ReadModelWriter writer = writers.remove(part);
+    WorkScopes scopes = context.reporter().applying(name(), commit.items());
     try {
       writer = writer == null ? newWriter(new Partition(part, pages.parts())) : writer;
       int count = writer.write(events, commit.next(), pages.history(part), monitor, observer(part));
@@ -225,7 +227,11 @@ final class ProjectionSession implements Adapter.CommittingSession {
       return new Result.Committed(count);
     } catch (FencedException e) {
       return Result.REJECTED;
+    } catch (SQLException | RuntimeException e) {
+      scopes.failed(e);
+      throw e;
     } finally {
+      scopes.close();
       adapter.blocked.remove(part);
       if (writer != null) {
         writer.close();

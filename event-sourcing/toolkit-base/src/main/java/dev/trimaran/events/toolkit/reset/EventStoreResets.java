@@ -2,6 +2,7 @@ package dev.trimaran.events.toolkit.reset;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -9,11 +10,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Notifies the toolkit's clients in this JVM when a test cluster resets its event store.
+ * Notifies the toolkit's clients in this JVM when a test resets its event store.
  *
  * <p>Clients rely on a log that only grows, so a reset invalidates their positions and read models.
  * The notification is deliberately not part of the protocol: no server, and no restore of a backup,
@@ -29,6 +31,9 @@ public final class EventStoreResets {
 
     /** Stops the work, and returns when the worker sends no more requests. */
     void suspend();
+
+    /** Deletes what the worker has derived from the old data. No worker has resumed yet. */
+    default void discardData() {}
 
     /** Continues with the store's new data. A worker reports its own failures. */
     void resume();
@@ -106,6 +111,16 @@ public final class EventStoreResets {
    * @param replaceData replaces the store's data, and returns the new number of events
    */
   public static void run(List<String> endpoints, LongSupplier replaceData) {
+    run(endpoints, replaceData, unused -> {});
+  }
+
+  /**
+   * Resets a store. The workers that have all of the endpoints resume first, and so get the leases.
+   *
+   * @param onFailure receives each failure to discard a worker's data, which the worker will retry
+   */
+  public static void run(
+      List<String> endpoints, LongSupplier replaceData, Consumer<RuntimeException> onFailure) {
     List<Worker> suspended = new ArrayList<>();
     var events = new CompletableFuture<Long>();
     try {
@@ -119,6 +134,14 @@ public final class EventStoreResets {
       events.complete(replaceData.getAsLong());
     } finally {
       events.complete(0L); // Releases the waiting clients after a failure.
+      for (Worker worker : suspended) {
+        try {
+          worker.discardData();
+        } catch (RuntimeException e) {
+          onFailure.accept(e);
+        }
+      }
+      suspended.sort(Comparator.comparing(worker -> !worker.endpoints().containsAll(endpoints)));
       suspended.forEach(Worker::resume);
     }
   }

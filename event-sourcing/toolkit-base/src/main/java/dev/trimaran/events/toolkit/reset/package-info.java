@@ -1,4 +1,4 @@
-/** Connects the toolkit to a test cluster in the same JVM. This package is not public API. */
+/** Lets a test reset the workers in its JVM. This package is not public API. */
 @NullMarked
 package dev.trimaran.events.toolkit.reset;
 

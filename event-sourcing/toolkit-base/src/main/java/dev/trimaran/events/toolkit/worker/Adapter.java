@@ -38,6 +38,9 @@ public interface Adapter {
 
   void release() throws Exception;
 
+  /** Deletes the data that is stored outside the log, if a test has reset the log. */
+  default void discardStaleData() {}
+
   /** Notifies the application's listeners. Calls never overlap, and are in order. */
   void report(Notice notice);
 

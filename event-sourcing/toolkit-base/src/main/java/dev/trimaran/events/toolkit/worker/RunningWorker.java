@@ -14,8 +14,8 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A worker as the application holds it. When a test cluster resets the event store, this class
- * replaces the worker, so that nothing of one test reaches the next test's store.
+ * A worker as the application holds it. When a test resets the event store, this class replaces the
+ * worker, so that nothing of one test reaches the next test's store.
  */
 public final class RunningWorker {
   private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(30);
@@ -56,7 +56,7 @@ public final class RunningWorker {
   /** Returns the current runner. */
   public WorkerRunner runner() {
     if (suspension == null && wasReset()) {
-      replace();
+      replace(isStarted);
     }
     return runner;
   }
@@ -91,14 +91,14 @@ public final class RunningWorker {
     return isStarted;
   }
 
-  private void replace() {
+  private void replace(boolean starts) {
     lock.lock();
     try {
       if (!isClosed && wasReset()) {
         EventStoreResets.Reset reset = latestReset();
         runner.close(false);
         var next = new WorkerRunner(factory.apply(reset.awaitEvents()));
-        if (isStarted) {
+        if (starts) {
           next.start();
         }
         runner = next;
@@ -129,6 +129,7 @@ public final class RunningWorker {
 
   private final class Suspension implements EventStoreResets.Worker {
     private final LongConsumer afterReset;
+    private boolean isReplaced;
 
     Suspension(LongConsumer afterReset) {
       this.afterReset = afterReset;
@@ -144,10 +145,26 @@ public final class RunningWorker {
       runner.close(false);
     }
 
+    @Override
+    public void discardData() {
+      isReplaced = wasReset();
+      replace(false);
+      if (!isClosed) {
+        runner.worker().adapter().discardStaleData();
+      }
+    }
+
     /** The worker recovers now, so that its requests do not race with those of the test. */
     @Override
     public void resume() {
-      replace();
+      lock.lock();
+      try {
+        if (isReplaced && isStarted && !isClosed) {
+          runner.start();
+        }
+      } finally {
+        lock.unlock();
+      }
       if (!isClosed) {
         runner.awaitJoined(JOIN_TIMEOUT);
         afterReset.accept(latestReset().awaitEvents());

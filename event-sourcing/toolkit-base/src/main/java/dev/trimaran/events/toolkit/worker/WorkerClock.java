@@ -19,6 +19,14 @@ public record WorkerClock(LongSupplier monotonicMs, InstantSource wall) {
   public static final WorkerClock SYSTEM =
       new WorkerClock(() -> (System.nanoTime() - START_NANOS) / 1_000_000, InstantSource.system());
 
+  /** A clock whose jumps must not expire a lease or time out a running call. */
+  public record ForDeadlines(InstantSource clock) implements InstantSource {
+    @Override
+    public Instant instant() {
+      return clock.instant();
+    }
+  }
+
   /**
    * Returns clocks that follow an application's clock, which may stand still or jump in a test.
    *
@@ -28,6 +36,9 @@ public record WorkerClock(LongSupplier monotonicMs, InstantSource wall) {
   public static WorkerClock following(InstantSource wall, BooleanSupplier hasThreads) {
     if (wall.equals(InstantSource.system())) {
       return SYSTEM;
+    }
+    if (wall instanceof ForDeadlines) {
+      return new WorkerClock(SYSTEM.monotonicMs, wall);
     }
     long firstMs = micros(wall.instant()) / 1_000;
     var elapsed =
