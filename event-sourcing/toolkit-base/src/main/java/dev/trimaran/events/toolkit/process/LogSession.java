@@ -109,17 +109,15 @@ abstract class LogSession implements Adapter.CallingSession {
     List<StoredBacklog> backlogs =
         StuckReasons.revise(WorkerLog.backlogs(progress, savedState), monitor);
     Coverage coverage = details.coverage(progress.position(), types).adopt(types, backlogs);
-    Waiting waiting = details.waiting(types);
-    if (waiting != null && Recovery.mayHaveExpired(streams, progress, waiting.untilUs())) {
-      // Deadlines identify the waiting processes, so the events are replayed for all processes.
-      coverage = coverage.rewind(waiting.from());
-      waiting = null;
-    }
+    // The checkpoint does not list the processes whose events wait behind a held deadline. Only
+    // their overdue deadlines identify them, and a former holder may have fired one since. The
+    // events are therefore offered to all processes again, which ignore those that have a step.
+    coverage = toStore(coverage, details.waiting(types));
     List<WorkerInput.Retry> requests = new ArrayList<>();
     requestsSince =
         backlogs.stream()
             .mapToLong(StoredBacklog::position)
-            .reduce(toStore(coverage, waiting).readFrom(), Math::min);
+            .reduce(coverage.readFrom(), Math::min);
     if (!backlogs.isEmpty() || coverage.isReplaying()) {
       long next = streams.readRequestsSince(requestsSince, requests);
       requests.forEach(this::requested);
@@ -134,7 +132,7 @@ abstract class LogSession implements Adapter.CallingSession {
     undoneFrom = progress.undoneFrom();
     loadedSettled = progress.settled();
     previous =
-        progress.with(progress.owner(), details.withMissed(toStore(coverage, waiting).missed()));
+        progress.with(progress.owner(), details.withMissed(coverage.missed()));
     boolean isChanged =
         details.dueUs() == 0
             || !backlogs.isEmpty()
@@ -144,7 +142,7 @@ abstract class LogSession implements Adapter.CallingSession {
             || !progress.equals(claimed);
     List<String> dropped = details.types().stream().filter(type -> !types.contains(type)).toList();
     return new Result.Loaded(
-        List.of(coverage), backlogs, timers, unfinished, isChanged, dropped, waiting, requests);
+        List.of(coverage), backlogs, timers, unfinished, isChanged, dropped, requests);
   }
 
   /** Waiting events are also stored as missed, so that release 0.5.0 delivers them. */

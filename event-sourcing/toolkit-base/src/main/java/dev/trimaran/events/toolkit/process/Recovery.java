@@ -7,7 +7,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Finds the open work of a process manager in the log: deadlines and unfinished commands. */
 final class Recovery {
@@ -58,23 +57,6 @@ final class Recovery {
         .readAll(finished.before(), (step, event) -> recent.add(step.process()));
     commands.load(kept, finished, recent);
     return recent;
-  }
-
-  /**
-   * Returns whether a deadline that was due by the given time may have expired since a checkpoint.
-   * A held deadline expires only after another checkpoint, but a failover can lose that one.
-   */
-  static boolean mayHaveExpired(WorkerLog streams, ProcessProgress progress, long dueUs) {
-    var found = new AtomicBoolean();
-    new StepLog(streams.log(), streams.name())
-        .readAll(
-            progress.undoneFrom(),
-            (step, event) -> {
-              if (!step.isMarker() && WorkerClock.micros(step.at()) <= dueUs) {
-                found.set(true);
-              }
-            });
-    return found.get();
   }
 
   /**

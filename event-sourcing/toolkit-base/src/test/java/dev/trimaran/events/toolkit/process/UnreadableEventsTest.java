@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.events.toolkit.EventStore;
 import dev.trimaran.events.toolkit.decider.Decider;
+import dev.trimaran.events.toolkit.log.Append;
+import dev.trimaran.events.toolkit.log.AppendResult;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.ForwardingEventLog;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.Read;
+import dev.trimaran.events.toolkit.log.StreamAppend;
 import dev.trimaran.events.toolkit.memory.MemoryEventLog;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.worker.core.Settings;
@@ -45,6 +48,10 @@ class UnreadableEventsTest {
 
   private Instant now = Instant.EPOCH;
   private int reads;
+
+  /** Release 0.7.0 stores a step without checking who holds the lease. */
+  private boolean checksHolder = true;
+
   private final EventLog log =
       new ForwardingEventLog(new MemoryEventLog(() -> now)) {
         @Override
@@ -52,11 +59,21 @@ class UnreadableEventsTest {
           reads++;
           return super.read(read);
         }
+
+        @Override
+        public AppendResult append(Append append) {
+          List<StreamAppend> writes = new ArrayList<>(append.writes());
+          writes.removeIf(write -> !checksHolder && write.events().isEmpty());
+          return super.append(new Append(writes, append.condition()));
+        }
       };
   private final WorkerLog streams = new WorkerLog(log, WorkerLog.Kind.PROCESS, "shop");
   private final WorkerAdmin admin = WorkerAdmin.processes(log);
   private final List<String> inputs = new ArrayList<>();
   private final Set<String> failing = new HashSet<>();
+
+  /** Runs once, in the next call for a deadline. */
+  private Runnable pause = () -> {};
 
   private List<Action> decide(Input<Event> input, int state) {
     if (input instanceof Input.Happened(Placed ignored)) {
@@ -71,6 +88,9 @@ class UnreadableEventsTest {
       inputs.add(order + " " + text);
       return text.equals("audit") ? List.of(new Action.Send("ledger", new Fact(text))) : List.of();
     } else if (input instanceof Input.Expired(String order, String ignored)) {
+      Runnable once = pause;
+      pause = () -> {};
+      once.run();
       inputs.add(order + " expired");
     }
     return List.of();
@@ -249,7 +269,56 @@ class UnreadableEventsTest {
   }
 
   @Test
-  void resumingWaitingProcessesDoesNotLoadOtherProcesses() throws InterruptedException {
+  void waitingEventsSurviveAStepThatAPausedInstanceOfRelease070StoresLate()
+      throws InterruptedException {
+    write(0, "orders", new Placed("b"));
+    write(1, "bank", new Paid("a"));
+    write(8, "notes", new Noted("b", "late"));
+    checksHolder = false;
+    var paused = worker(NEW);
+    var old = worker(OLD);
+    pause = () -> drainForMinutes(old);
+    while (!inputs.contains("b expired")) {
+      paused.runOnce(Duration.ZERO);
+    }
+    write(9, "notes", new Noted("c", "other"));
+    drainForMinutes(old);
+    old.close();
+    drainForMinutes(paused);
+    paused.close();
+
+    assertThat(inputs).contains("b late");
+  }
+
+  @Test
+  void aFormerHolderStoresNoStep() throws InterruptedException {
+    write(0, "orders", new Placed("b"));
+    write(1, "bank", new Paid("a"));
+    now = now.plus(Duration.ofDays(8));
+    try (var paused = worker(NEW);
+        var old = worker(OLD)) {
+      pause = () -> drainForMinutes(old);
+      while (!inputs.contains("b expired")) {
+        paused.runOnce(Duration.ZERO);
+      }
+      assertThat(log.read(Read.stream("process:shop-b")).events()).hasSize(1);
+    }
+  }
+
+  /** Runs a worker for long enough to take the lease of an unresponsive holder. */
+  private void drainForMinutes(ProcessWorker<?, ?> worker) {
+    try {
+      for (int minute = 0; minute < 5; minute++) {
+        drain(worker);
+        now = now.plusSeconds(60);
+      }
+    } catch (InterruptedException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  @Test
+  void resumingWaitingProcessesLoadsEachOtherProcessOnce() throws InterruptedException {
     holdTwoOrders();
     for (int i = 0; i < 300; i++) {
       write(10, "notes", new Noted("other" + i, "text"));
@@ -258,7 +327,7 @@ class UnreadableEventsTest {
     reads = 0;
 
     assertThat(run(NEW)).hasSize(5);
-    assertThat(reads).isLessThan(150);
+    assertThat(reads).isLessThan(150 + 2 * 300);
   }
 
   @Test

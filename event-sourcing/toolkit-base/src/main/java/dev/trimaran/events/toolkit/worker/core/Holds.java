@@ -47,8 +47,7 @@ final class Holds {
   }
 
   /** Continues from a checkpoint whose backlogs have been restored. */
-  void restore(@Nullable Waiting stored) {
-    waiting = stored;
+  void restore() {
     summarize();
     needsRewind = hasReleased();
   }

@@ -79,13 +79,12 @@ public sealed interface Result {
       List<Item> unfinished,
       boolean isChanged,
       List<String> dropped,
-      @Nullable Waiting waiting,
       List<WorkerInput.Retry> requests)
       implements OfLoad {
 
     /** Creates the state of a projection, whose database keeps the stuck streams. */
     public Loaded(List<Coverage> partitions, List<String> dropped) {
-      this(partitions, List.of(), List.of(), List.of(), false, dropped, null, List.of());
+      this(partitions, List.of(), List.of(), List.of(), false, dropped, List.of());
     }
   }
 

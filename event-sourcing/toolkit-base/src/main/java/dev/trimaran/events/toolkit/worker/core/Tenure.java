@@ -240,7 +240,7 @@ final class Tenure {
         .backlogs()
         .forEach(stored -> backlogs.restore(stored, cursors.getFirst().coverage().position()));
     loaded.timers().stream().collect(Collectors.groupingBy(Item::key)).forEach(timers::replace);
-    holds.restore(loaded.waiting());
+    holds.restore();
     loaded.requests().forEach(backlogs::request);
     long position = cursors.getFirst().coverage().position();
     loaded.requests().stream()

@@ -180,7 +180,6 @@ final class ScriptedShell {
               unfinished,
               true,
               List.of(),
-              null,
               requests);
       case Task.Fetch fetch -> {
         reads.add(fetch.from());
