@@ -128,7 +128,7 @@ record LogAdmin(EventLog log, WorkerLog.Kind kind, DueTimes dueTimes) implements
     stored.streams().discardRequests();
     stored
         .streams()
-        .writeLease(
+        .takeLease(
             UUID.randomUUID(),
             ExpectedRevision.ANY,
             FinishedSteps.inherit(stored.streams(), start),
@@ -143,7 +143,7 @@ record LogAdmin(EventLog log, WorkerLog.Kind kind, DueTimes dueTimes) implements
     streams.discardRequests();
     // A deletion keeps the revision, so only a write makes the holder's next checkpoint fail.
     // The last record of a stream can remain forever, so it must not quote personal data.
-    streams.writeLease(
+    streams.takeLease(
         UUID.randomUUID(),
         ExpectedRevision.ANY,
         StuckReasons.redact(stored.progress().with("deleted", stored.details())),

@@ -76,8 +76,10 @@ final class OpenCommands {
   }
 
   /**
-   * A former holder can write a step late, so a checkpoint can pass a step that nobody has
-   * executed. Resending its commands is safe if the step records its outcomes.
+   * Returns whether the checkpoint proves that a step's commands have run. While release 0.7.0
+   * shares the log, a former holder can store a step late, and a checkpoint can pass that step
+   * although nobody has executed it. A process's last chain before the checkpoint therefore counts
+   * as unfinished. Sending its commands again is safe if the step records their outcomes.
    */
   private boolean isFinished(StepHistory history, RecordedStep repeated, long inputPosition) {
     long resetAt = inputPosition < kept.deliveredBefore() ? kept.before() : -1;

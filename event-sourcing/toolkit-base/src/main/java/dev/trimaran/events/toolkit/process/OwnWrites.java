@@ -22,7 +22,11 @@ import java.util.concurrent.ConcurrentSkipListSet;
 /**
  * The steps and commands that a process manager has written since its last checkpoint. A failover
  * can lose them while it keeps the events that caused them, and a checkpoint must then not pass
- * those events. This class is thread-safe.
+ * those events.
+ *
+ * <p>PostgreSQL and Trimaran's store reject a client that has seen a lost event, so they never get
+ * such a checkpoint. This class serves the other logs: an application's own, and a server of release
+ * 0.7.0. It is thread-safe.
  */
 final class OwnWrites {
 

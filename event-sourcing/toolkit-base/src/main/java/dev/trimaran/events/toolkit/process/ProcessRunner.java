@@ -34,8 +34,8 @@ final class ProcessRunner<S, E> {
   private static final int MAX_WRITE_ATTEMPTS = 20;
 
   /**
-   * Steps, commands or the input have been lost or erased, so the worker must reload its
-   * checkpoint.
+   * The worker must reload its checkpoint, because another holder has taken the lease, or because
+   * steps, commands or the input have been lost or erased.
    */
   static final class LostSteps extends RuntimeException {
     private static final long serialVersionUID = 1;
@@ -163,8 +163,9 @@ final class ProcessRunner<S, E> {
   }
 
   /**
-   * Returns the start of the last chain if a former holder has written it, perhaps without its
-   * commands.
+   * Returns the first step of the process's last chain if this holder did not write it, because the
+   * step's commands may not have run. An instance of release 0.7.0 can store a step after it has
+   * lost the lease. So can any instance while 0.7.0 is the new holder.
    */
   private @Nullable RecordedStep lateStep(long unseenFrom) {
     RecordedStep first = history.firstStepFrom(history.chainBefore(history.end()));

@@ -12,6 +12,7 @@ import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
+import dev.trimaran.events.toolkit.log.StreamAppend;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.serialization.Shredded;
 import java.time.Instant;
@@ -81,10 +82,18 @@ final class StepLog {
 
   private final EventLog log;
   private final String definition;
+  private final @Nullable StreamAppend fence;
 
+  /** Creates a log for reading, and for an operator, who needs no lease. */
   StepLog(EventLog log, String definition) {
+    this(log, definition, null);
+  }
+
+  /** Creates a log for a lease holder, whose writes include the {@link WorkerLease#fence}. */
+  StepLog(EventLog log, String definition, @Nullable StreamAppend fence) {
     this.log = log;
     this.definition = definition;
+    this.fence = fence;
   }
 
   /**
@@ -229,11 +238,18 @@ final class StepLog {
    * the stream has changed since it was read.
    *
    * @param last the stream's last revision when it was read, as defined by {@link Page#last}
+   * @throws ProcessRunner.LostSteps if another holder has taken the lease
    */
   @Nullable RecordedEvent write(String process, long last, ProposedEvent event) {
     var expected = last == Page.NONE ? ExpectedRevision.NO_STREAM : ExpectedRevision.exactly(last);
     String stream = streamOf(process);
-    AppendResult result = log.append(Append.to(stream, expected, List.of(event)));
+    var step = new StreamAppend(stream, expected, List.of(event));
+    AppendResult result =
+        log.append(new Append(fence == null ? List.of(step) : List.of(step, fence), null));
+    if (result instanceof AppendResult.Refused(var violations)
+        && violations.stream().anyMatch(violation -> violation.write() > 0)) {
+      throw new ProcessRunner.LostSteps();
+    }
     // A repeated append has the ID of the stored step, but possibly another decision.
     return result instanceof AppendResult.Written written && !written.repeated()
         ? new RecordedEvent(

@@ -6,6 +6,7 @@ import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
+import dev.trimaran.events.toolkit.log.StreamAppend;
 import dev.trimaran.events.toolkit.status.WorkerException;
 import dev.trimaran.events.toolkit.worker.core.Coverage;
 import dev.trimaran.events.toolkit.worker.core.Result;
@@ -42,6 +43,10 @@ final class WorkerLease {
   private boolean isFromEarlierRelease;
   private boolean expectsHandover;
   private boolean needsLimit;
+  private boolean hasLimitedHolders;
+
+  /** The revision that this instance's last claim gave to {@link WorkerLog#holderStream}. */
+  private long holderRevision;
 
   /** The last known checkpoint, always with details. Any thread may read it. */
   private volatile ProcessProgress progress;
@@ -182,7 +187,20 @@ final class WorkerLease {
     Coverage known =
         new Coverage(progress.position(), stored.types(), stored.missed())
             .missing(types, progress.position());
-    return write(progress.with(id, stored.withMissed(known.missed())), null);
+    if (streams.kind() == WorkerLog.Kind.PROCESS && !hasLimitedHolders) {
+      streams.log().append(Append.limit(streams.holderStream(), 1));
+      hasLimitedHolders = true;
+    }
+    return write(progress.with(id, stored.withMissed(known.missed())), null, true);
+  }
+
+  /**
+   * Returns a check for the appends of a process manager's steps. It fails once another claim has
+   * followed this instance's last claim.
+   */
+  StreamAppend fence() {
+    return new StreamAppend(
+        streams.holderStream(), ExpectedRevision.exactly(holderRevision), List.of());
   }
 
   /** Frees the lease if it names this instance. The checkpoint is the one that the log has now. */
@@ -203,6 +221,10 @@ final class WorkerLease {
 
   /** Returns false if the lease has changed since it was last read or written. */
   boolean write(ProcessProgress next, WorkerLog.@Nullable State state) {
+    return write(next, state, false);
+  }
+
+  private boolean write(ProcessProgress next, WorkerLog.@Nullable State state, boolean isClaim) {
     if (needsLimit) {
       streams.log().append(Append.limit(streams.leaseStream(), 1));
       needsLimit = false;
@@ -211,8 +233,11 @@ final class WorkerLease {
     inDoubt.add(attempt);
     var expected =
         revision == Page.NONE ? ExpectedRevision.NO_STREAM : ExpectedRevision.exactly(revision);
-    if (!(streams.writeLease(attempt, expected, next, state)
-        instanceof AppendResult.Written written)) {
+    AppendResult result =
+        isClaim
+            ? streams.takeLease(attempt, expected, next, state)
+            : streams.writeLease(attempt, expected, next, state);
+    if (!(result instanceof AppendResult.Written written)) {
       inDoubt.remove(attempt);
       return false;
     }
@@ -220,6 +245,10 @@ final class WorkerLease {
     event = attempt;
     writtenAt = written.position();
     revision = written.revisions().getFirst();
+    if (isClaim && streams.kind() == WorkerLog.Kind.PROCESS) {
+      holderRevision = written.revisions().getFirst();
+      revision = written.revisions().getLast();
+    }
     progress = next;
     isRestored = false;
     isFromEarlierRelease = false;

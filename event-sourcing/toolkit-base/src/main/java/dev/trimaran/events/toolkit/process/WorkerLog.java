@@ -71,6 +71,9 @@ record WorkerLog(EventLog log, Kind kind, String name) {
 
   record Registration(String name) {}
 
+  /** Records that the lease of a process manager has changed hands. */
+  record Holder(String owner) {}
+
   /** Release 0.5.0 announces no versions. */
   record Announcement(
       String stream, String instance, List<String> types, @Nullable Map<String, Integer> versions) {
@@ -90,10 +93,12 @@ record WorkerLog(EventLog log, Kind kind, String name) {
               State.class,
               Request.class,
               Registration.class,
+              Holder.class,
               Announcement.class)
           .named(State.class, "TrimaranHandlerState")
           .named(Request.class, "TrimaranHandlerRequest")
           .named(Registration.class, "TrimaranHandlerRegistration")
+          .named(Holder.class, "TrimaranWorkerHolder")
           .named(Announcement.class, "TrimaranWorkerAnnouncement")
           .tagged(Announcement.class, announcement -> List.of(announcement.stream()));
 
@@ -115,6 +120,14 @@ record WorkerLog(EventLog log, Kind kind, String name) {
 
   String leaseStream() {
     return kind.registry() + name;
+  }
+
+  /**
+   * Returns the stream that each new holder of a process manager appends to. Unlike the lease's
+   * stream, it does not change with each checkpoint, so a step can expect its revision.
+   */
+  String holderStream() {
+    return stream("holder");
   }
 
   private String stream(String part) {
@@ -254,6 +267,24 @@ record WorkerLog(EventLog log, Kind kind, String name) {
   /** Writes the lease, and with it a handler's state unless that is null. */
   AppendResult writeLease(
       UUID id, ExpectedRevision expected, ProcessProgress progress, @Nullable State state) {
+    return log.append(new Append(leaseWrites(id, expected, progress, state), null));
+  }
+
+  /**
+   * Like {@link #writeLease}, but takes the lease from its holder. For a process manager, the first
+   * write of the append goes to {@link #holderStream}, so that the former holder stores no step.
+   */
+  AppendResult takeLease(
+      UUID id, ExpectedRevision expected, ProcessProgress progress, @Nullable State state) {
+    List<StreamAppend> writes = leaseWrites(id, expected, progress, state);
+    if (kind == Kind.PROCESS) {
+      writes.addFirst(write(holderStream(), new Holder(progress.owner())));
+    }
+    return log.append(new Append(writes, null));
+  }
+
+  private List<StreamAppend> leaseWrites(
+      UUID id, ExpectedRevision expected, ProcessProgress progress, @Nullable State state) {
     List<StreamAppend> writes = new ArrayList<>();
     writes.add(
         new StreamAppend(
@@ -261,7 +292,7 @@ record WorkerLog(EventLog log, Kind kind, String name) {
     if (state != null && kind == Kind.HANDLER) {
       writes.add(write(stream("state"), state));
     }
-    return log.append(new Append(writes, null));
+    return writes;
   }
 
   // ---- requests

@@ -379,10 +379,7 @@ final class ReadModelWriter implements AutoCloseable {
       if (step != null) {
         step.run(db);
       }
-      if (dialect == Dialect.SQLITE && task.quarantinedPositions() == null) {
-        // SQLite has a single write lock, so this transaction has held up any renewal.
-        task.context().registry().renew(db, task.owner());
-      }
+      renewOnSqlite(db, dialect);
       isCommitting = true;
       db.commit();
       coverage = after;
@@ -415,6 +412,13 @@ final class ReadModelWriter implements AutoCloseable {
     } finally {
       monitor.onAbandon(() -> {});
       turn.release(link, isReusable);
+    }
+  }
+
+  /** SQLite has a single write lock, so a transaction holds up any other renewal of the lease. */
+  private void renewOnSqlite(Connection db, Dialect dialect) throws SQLException {
+    if (dialect == Dialect.SQLITE && task.quarantinedPositions() == null) {
+      task.context().registry().renew(db, task.owner());
     }
   }
 

@@ -158,7 +158,7 @@ final class Billing {
   }
 
   private List<Noted> execute(Note note, Notes notes) {
-    world.commands.executing(note, instance.job());
+    world.commands.executing(note, instance);
     userCode(note, note.toString());
     Outcome outcome =
         switch (Math.floorMod(note.name().hashCode() + notes.count(), 5)) {

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Checks rules 9 and 13: no command is repeated, dropped, or silently rejected. */
 final class CommandOracle implements ProcessListener {
@@ -18,12 +19,6 @@ final class CommandOracle implements ProcessListener {
   private final Set<String> reported = new HashSet<>();
 
   private final Map<String, Set<Instance>> executors = new HashMap<>();
-
-  /** For each command, the position of the newest lease under which it was executed. */
-  private final Map<String, Long> leases = new HashMap<>();
-
-  /** The commands that one instance was executing during a loss, and that another has executed. */
-  private final Set<String> overlappingLoss = new HashSet<>();
 
   CommandOracle(Simulation world) {
     this.world = world;
@@ -47,14 +42,14 @@ final class CommandOracle implements ProcessListener {
 
   void executed(Billing.Note note, Billing.Outcome outcome, Instance instance) {
     executors.computeIfAbsent(note.name(), unused -> new HashSet<>()).add(instance);
-    leases.merge(note.name(), instance.lease, Math::max);
     world.trace(() -> "command " + note.name() + " is " + outcome);
     outcomes.computeIfAbsent(note.name(), unused -> new HashSet<>()).add(outcome);
   }
 
   /** Only a proof from before the job counts, because a running job can lose its lease. */
-  void executing(Billing.Note note, Instance.Job job) {
-    if (!outcomes.containsKey(note.name()) || job.losses() != world.log.losses) {
+  void executing(Billing.Note note, Instance instance) {
+    Instance.Job job = instance.job();
+    if (!outcomes.containsKey(note.name()) || instance.isStale(job)) {
       return;
     }
     String repeated = "rule 9: command " + note.name() + " of " + note.order() + " is repeated ";
@@ -71,33 +66,34 @@ final class CommandOracle implements ProcessListener {
     for (StoredStep step : StoredStep.of(world.log, note.order())) {
       if (step.commands().contains(note)) {
         own = step;
-      } else if (own != null && step.position() < job.logEnd()) {
-        world.require(!step.rejects(note), repeated + "after its rejection");
-        // An in-flight step can be stored although the log has lost an earlier command.
+      } else if (own != null && step.position() < job.logEnd() && !isLostSince(job, step)) {
+        world.require(note.order(), !step.rejects(note), repeated + "after its rejection");
+        // Without a guard, a step can be stored although the log has lost an earlier command.
         world.require(
-            step.isForRejection() || world.log.losses > 0, repeated + "after a later step");
+            note.order(),
+            step.isForRejection() || world.log.isStale(step.position()),
+            repeated + "after a later step");
       }
     }
-    // Likewise, a checkpoint can be stored although the log has lost its basis.
-    if (own != null && world.log.losses == 0 && !isLeftByFormerHolder(note, own)) {
-      world.require(!isCheckpointed(own, note.order(), job), repeated + "after a checkpoint");
+    // The new holder finds a late step only when it delivers the input, so a checkpoint can pass
+    // that step while its commands are unfinished.
+    if (own != null && !world.log.isLate(own.position())) {
+      world.require(
+          note.order(), !isCheckpointed(own, note.order(), job), repeated + "after a checkpoint");
     }
   }
 
-  /**
-   * Returns whether every executor of a command had lost its lease before the step was stored. The
-   * new holder finds such a step only when it delivers the input, so {@code undoneFrom} can pass it
-   * while the command is unfinished.
-   */
-  private boolean isLeftByFormerHolder(Billing.Note note, StoredStep step) {
-    long lease = leases.getOrDefault(note.name(), Long.MAX_VALUE);
-    return world.log.written("process:shop").stream()
-        .anyMatch(event -> event.position() > lease && event.position() < step.position());
+  /** Returns whether a step has reused a position that the log has lost during a job. */
+  private boolean isLostSince(Instance.Job job, StoredStep step) {
+    return world.log.losses.stream()
+        .skip(job.losses())
+        .anyMatch(loss -> loss.from() <= step.position());
   }
 
   private boolean isCheckpointed(StoredStep step, String order, Instance.Job job) {
     return world.log.written("process:shop").stream()
         .filter(event -> event.position() > step.position() && event.position() <= job.lease())
+        .filter(event -> !world.log.isStale(event.position()))
         .map(world.log::json)
         .anyMatch(checkpoint ->
             checkpoint.path("undoneFrom").asLong(0) > step.position()
@@ -105,26 +101,24 @@ final class CommandOracle implements ProcessListener {
                     .noneMatch(key -> key.equals(order) || key.equals("stream:order-" + order)));
   }
 
-  /** A command that was decided on a lost event can find the revision that it expects reused. */
-  void written(RecordedEvent event, Instance instance) {
-    if (event.type().equals("Noted") && instance.job().losses() < world.log.losses) {
-      String name = world.log.json(event).at("/note/name").asString();
-      if (executors.getOrDefault(name, Set.of()).size() > 1) {
-        overlappingLoss.add(name);
-      }
-    }
-  }
-
   void check(String order) {
-    List<String> notes = accepted("notes-" + order, order);
-    List<String> accepted = new ArrayList<>(notes);
-    accepted.addAll(accepted("mails-" + order, order));
-    accepted.addAll(accepted(Billing.SHARED_STREAM, order));
-    List<String> repeated = new ArrayList<>(accepted);
-    Set.copyOf(accepted).forEach(repeated::remove);
+    List<RecordedEvent> events = accepted(world.log, order);
+    events.forEach(this::checkEvent);
+    List<String> accepted = events.stream().map(CommandOracle::nameOf).toList();
+    // Without a guard, a command that was decided on a lost event can find the revision that it
+    // expects reused. It can then be stored again, or overtake a lost command.
+    List<RecordedEvent> sound =
+        events.stream().filter(event -> !world.log.isStale(event.position())).toList();
     world.require(
-        overlappingLoss.containsAll(repeated),
+        order,
+        sound.stream().map(CommandOracle::nameOf).distinct().count() == sound.size(),
         "rule 9: a command has written its events twice: " + accepted);
+    List<String> notes =
+        new ArrayList<>(
+            sound.stream()
+                .filter(event -> event.stream().equals("notes-" + order))
+                .map(CommandOracle::nameOf)
+                .toList());
 
     List<StoredStep> steps = StoredStep.of(world.log, order);
     List<String> ordered = new ArrayList<>();
@@ -137,9 +131,10 @@ final class CommandOracle implements ProcessListener {
         if (world.erasures.isErased(order, step)) {
           // A crash can precede the listener's call.
           world.require(
+              order,
               outcomes.containsKey(note.name())
                   || withDroppedCommands.contains(order)
-                  || world.has(Fault.CRASH),
+                  || hasLastWriterCrashed(order),
               "rule 14: the erased command " + note.name() + " was dropped in silence");
         } else if (!accepted.contains(note.name()) && !had(note, Billing.Outcome.WITHOUT_EVENTS)) {
           checkRejected(note, steps);
@@ -151,10 +146,15 @@ final class CommandOracle implements ProcessListener {
     }
     ordered.retainAll(notes);
     notes.retainAll(ordered);
-    // An in-flight command can overtake a lost command.
     world.require(
-        notes.equals(ordered) || world.log.losses > 0,
+        order,
+        notes.equals(ordered),
         "the commands have the order " + notes + " instead of " + ordered);
+  }
+
+  private boolean hasLastWriterCrashed(String order) {
+    long endMarker = world.log.written("process:shop-" + order).getLast().position();
+    return world.log.writeAt(endMarker) instanceof Write write && write.instance().isCrashed;
   }
 
   private void checkRejected(Billing.Note note, List<StoredStep> steps) {
@@ -164,37 +164,44 @@ final class CommandOracle implements ProcessListener {
       boolean hasCrashed =
           executors.getOrDefault(note.name(), Set.of()).stream().anyMatch(each -> each.isCrashed);
       world.require(
+          note.order(),
           hasCrashed
               || reported.contains(note.name())
               || steps.stream().anyMatch(step -> step.rejects(note)),
           "rule 13: the rejection of " + command + " is silent");
     } else {
-      world.require(false, "rule 9: " + command + " was dropped");
+      world.require(note.order(), false, "rule 9: " + command + " was dropped");
     }
   }
 
-  private List<String> accepted(String stream, String order) {
-    List<String> names = new ArrayList<>();
-    for (RecordedEvent event : world.log.written(stream)) {
-      var noted = (Billing.Noted) Release.decode(event);
-      if (noted.note().order().equals(order)) {
-        names.add(noted.note().name());
-      }
-      world.require(
-          noted.note().name().startsWith("clerk")
-              || Metadata.of(event).equals(Shop.metadata(noted.note().input())),
-          "the event of command " + noted.note().name() + " has " + Metadata.of(event));
-      // Erased events do not count toward the state.
-      world.require(
-          noted.count() == event.revision() || noted.note().subject() != null,
-          "rule 12: event "
-              + event.revision()
-              + " of "
-              + stream
-              + " was decided on "
-              + noted.count()
-              + " events");
-    }
-    return names;
+  /** Returns the events of the commands for an order. */
+  static List<RecordedEvent> accepted(SimulatedLog log, String order) {
+    return Stream.of("notes-" + order, "mails-" + order, Billing.SHARED_STREAM)
+        .flatMap(stream -> log.written(stream).stream())
+        .filter(event -> noted(event).note().order().equals(order))
+        .toList();
+  }
+
+  private static Billing.Noted noted(RecordedEvent event) {
+    return (Billing.Noted) Release.decode(event);
+  }
+
+  static String nameOf(RecordedEvent event) {
+    return noted(event).note().name();
+  }
+
+  private void checkEvent(RecordedEvent event) {
+    Billing.Note note = noted(event).note();
+    world.require(
+        note.order(),
+        note.name().startsWith("clerk") || Metadata.of(event).equals(Shop.metadata(note.input())),
+        "the event of command " + note.name() + " has " + Metadata.of(event));
+    // Erased events do not count toward the state.
+    int count = noted(event).count();
+    world.require(
+        note.order(),
+        count == event.revision() || note.subject() != null,
+        "rule 12: event %s of %s was decided on %s events"
+            .formatted(event.revision(), event.stream(), count));
   }
 }

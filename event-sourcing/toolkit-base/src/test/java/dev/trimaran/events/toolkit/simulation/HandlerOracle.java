@@ -42,9 +42,9 @@ final class HandlerOracle {
       world.require(earlier.equals(call.idempotencyKey()), "the idempotency key has changed");
       world.require(
           world.mayLoseLease() || world.has(Fault.TIMEOUT), "a call was repeated without a fault");
-      // After a loss, the worker may return to an earlier checkpoint.
       world.require(
-          world.log.losses > 0 || !isCheckpointed(call.recorded(), instance.job()),
+          event.order(),
+          instance.isStale(instance.job()) || !isCheckpointed(call.recorded(), instance.job()),
           "rule 11: the handler receives " + event + " again after a checkpoint");
     }
   }
@@ -61,7 +61,9 @@ final class HandlerOracle {
   private boolean isCheckpointed(RecordedEvent event, Instance.Job job) {
     for (RecordedEvent stored : world.log.written("handler:shop")) {
       JsonNode checkpoint = world.log.json(stored);
+      // A worker that finds a stale checkpoint returns to the previous one.
       if (stored.position() >= world.operator.handlerResetAt
+          && !world.log.isStale(stored.position())
           && stored.position() <= job.lease()
           && checkpoint.path("position").asLong(0) > event.position()
           && checkpoint.at("/details/types").toString().contains(event.type())
@@ -90,6 +92,6 @@ final class HandlerOracle {
             .filter(input -> !abandoned.contains(input) || !expected.optional.contains(input))
             .toList();
     world.require(
-        expected.isMetBy(actual), "the handler has " + actual + " instead of " + expected);
+        order, expected.isMetBy(actual), "the handler has " + actual + " instead of " + expected);
   }
 }

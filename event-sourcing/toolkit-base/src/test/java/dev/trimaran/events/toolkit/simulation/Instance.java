@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit.simulation;
 
 import dev.trimaran.events.toolkit.context.Metadata;
+import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.status.WorkerException;
 import dev.trimaran.events.toolkit.worker.Worker;
 import dev.trimaran.events.toolkit.worker.WorkerClock;
@@ -25,8 +26,9 @@ final class Instance {
    *
    * @param lease the position of the instance's last write of the lease
    * @param losses how often the log had lost its tail
+   * @param verifiedLosses how many of those losses preceded the instance's last write of the lease
    */
-  record Job(Worker.Job work, long beganMs, long logEnd, long lease, int losses) {}
+  record Job(Worker.Job work, long beganMs, long logEnd, long lease, int losses, int verifiedLosses) {}
 
   private final class StartedJob {
     final Job job;
@@ -45,6 +47,7 @@ final class Instance {
   final int concurrency;
   final WorkerClock clock;
   final Worker worker;
+  final boolean isRelease070;
   boolean isCrashed;
   boolean isDeleted;
   long lease = -1;
@@ -63,11 +66,25 @@ final class Instance {
   private @Nullable StartedJob current;
   private long pausedUntilMs;
 
+  /** The position of the newest event that this instance has read or written. */
+  private long seen = -1;
+
+  /** The number of the last loss that included an event that this instance had seen, or 0. */
+  private int lastSeenLoss;
+
+  private int verifiedLosses;
+
+  /** The last position of the log in any page, even if this instance did not receive that event. */
+  long reached = -1;
+
+  boolean hasReachedLostPosition;
+
   Instance(Simulation world, Shop.Kind kind, Release release) {
     this.world = world;
     this.kind = kind;
     this.release = release;
-    name = kind + "#" + world.nextIncarnation();
+    isRelease070 = world.hasRelease070 && world.random.nextBoolean();
+    name = kind + "#" + world.nextIncarnation() + (isRelease070 ? "(0.7.0)" : "");
     concurrency = kind == Shop.Kind.PROJECTION ? 1 : 1 + world.random.nextInt(world.maxConcurrency);
     world.trace(() -> name + " starts with " + release + " and a concurrency of " + concurrency);
     long skewMs = world.injects(Fault.SKEW, 2) ? MAX_AHEAD_MS - world.random.nextInt(3) * 700L : 0;
@@ -111,7 +128,7 @@ final class Instance {
   private int takeJobs(boolean followsLog) {
     int reads = 0;
     for (Worker.Job job = worker.take(followsLog); job != null; job = worker.take(followsLog)) {
-      jobs.add(new Job(job, world.nowMs, world.log.end(), lease, world.log.losses));
+      jobs.add(new Job(job, world.nowMs, world.log.end(), lease, world.log.losses.size(), verifiedLosses));
       if (job.followsLog()) {
         reads++;
       }
@@ -142,6 +159,34 @@ final class Instance {
     if (job.code.isDone()) {
       started.remove(job);
     }
+  }
+
+  void saw(RecordedEvent event) {
+    seen = Math.max(seen, event.position());
+  }
+
+  /** Records that the log has lost its events from a position on. */
+  void lost(long from) {
+    hasReachedLostPosition |= Math.max(seen, reached) >= from;
+    if (seen >= from) {
+      lastSeenLoss = world.log.losses.size();
+      seen = from - 1;
+    }
+  }
+
+  boolean hasSeenLostEvent() {
+    return lastSeenLoss > 0;
+  }
+
+  /** A worker verifies its position, or loads a checkpoint, with each write of the lease. */
+  void wroteLease(long position) {
+    lease = position;
+    verifiedLosses = job().losses();
+  }
+
+  /** Returns whether a job may depend on a lost event. */
+  boolean isStale(Job job) {
+    return lastSeenLoss > job.verifiedLosses();
   }
 
   private boolean isPaused() {

@@ -185,7 +185,7 @@ final class Operator {
           && !status(instance.kind).isEmpty()) {
         // A missed event that fails cannot be quarantined.
         world.require(
-            world.log.losses > 0 || (world.has(Fault.ADDED_TYPE) && e.getCause() != null),
+            world.hasProjectedLostEvent || (world.has(Fault.ADDED_TYPE) && e.getCause() != null),
             "a projection has stopped without a reason: " + e);
         reset(instance.kind);
         return true;

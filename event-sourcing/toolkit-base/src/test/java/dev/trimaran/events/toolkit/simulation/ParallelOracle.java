@@ -23,6 +23,7 @@ final class ParallelOracle {
   /** One call of the application's code. */
   static final class Call {
     final Instance instance;
+    final Instance.Job job;
     final String order;
     final String input;
 
@@ -36,6 +37,7 @@ final class ParallelOracle {
 
     private Call(Instance instance, String order, String input, List<Call> overlapped) {
       this.instance = instance;
+      this.job = instance.job();
       this.order = order;
       this.input = input;
       this.overlapped = overlapped;
@@ -107,7 +109,7 @@ final class ParallelOracle {
             && world.log.json(event).path("number").toString().equals(call.input)
             && checkpoint.path("position").asLong(0) > event.position()
             && !checkpoint.at("/details/missed").has(event.type())
-            && world.log.losses == 0) {
+            && !instance.isStale(call.job)) {
           world.trace(() -> "the checkpoint passes the running call for " + call.input);
           call.isPassedByCheckpoint = true;
         }

@@ -28,26 +28,30 @@ final class ProcessOracle {
   void check(String order) {
     List<StoredStep> steps = StoredStep.of(world.log, order);
     List<String> actual = new ArrayList<>();
+    Set<String> stale = new HashSet<>();
     boolean hasEnded = false;
     int sent = 0;
     for (StoredStep step : steps) {
-      world.require(!hasEnded, "process " + order + " continues after its end");
+      world.require(order, !hasEnded, "process " + order + " continues after its end");
       world.require(
-          step.commands().getFirst().sent() == sent,
+          order, step.commands().getFirst().sent() == sent,
           "rule 14: process " + order + " decided " + step.name() + " on a partial state");
       sent += step.commands().size();
       hasEnded = endings.contains(step.name());
+      if (world.log.isStale(step.position())) {
+        stale.add(step.name());
+      }
       if (!step.isForRejection()) {
         actual.add(step.name());
       }
     }
 
     var expected = new Expectation(world, Shop.Kind.PROCESS, order);
-    // A running call can act on an event that the log loses meanwhile.
+    // Without a guard, a running call can store a step for an event that the log has just lost.
     List<String> lost =
         actual.stream()
             .filter(
-                input -> world.log.losses > 0 && !isFine(input) && !expected.inputs.contains(input))
+                input -> stale.contains(input) && !isFine(input) && !expected.inputs.contains(input))
             .toList();
     actual.removeAll(lost);
     // A lost or late event sets and cancels deadlines at an unknown point.
@@ -61,7 +65,7 @@ final class ProcessOracle {
       allowEnd(actual, expected);
     }
     world.require(
-        expected.isMetBy(actual),
+        order, expected.isMetBy(actual),
         "process " + order + " has " + actual + " instead of " + expected);
   }
 

@@ -10,6 +10,7 @@ import dev.trimaran.events.toolkit.log.ForwardingEventLog;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
+import dev.trimaran.events.toolkit.log.StreamAppend;
 import dev.trimaran.events.toolkit.memory.MemoryEventLog;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -17,13 +18,24 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A log that can be unavailable, lose replies, and lose its tail. */
+/**
+ * A log that can be unavailable, lose replies, and lose its tail. If it is guarded, it rejects all
+ * requests of an instance that has seen a lost event, as PostgreSQL and Trimaran's store do.
+ */
 final class SimulatedLog {
+  private static final String HOLDER = "process:shop:holder";
+
+  /** The loss of all events from a position on. */
+  record Loss(long timeMs, long from) {}
+
   private record Entry(Instant time, Consumer<MemoryEventLog> change) {}
 
   private final Simulation world;
@@ -39,8 +51,12 @@ final class SimulatedLog {
   /** The number of entries that cannot be lost. */
   private int kept;
 
+  /** The last position that any projection has read. */
+  private long projected = -1;
+
   private String writer = "";
-  int losses;
+  private final NavigableMap<Long, Write> writes = new TreeMap<>();
+  final List<Loss> losses = new ArrayList<>();
   long downUntilMs;
 
   /** The view of the writers and the operator, which has no faults. */
@@ -158,7 +174,6 @@ final class SimulatedLog {
   }
 
   void loseTail(int changes) {
-    losses++;
     entries.subList(Math.max(kept, entries.size() - changes), entries.size()).clear();
     memory = new MemoryEventLog(() -> stamp);
     for (Entry entry : entries) {
@@ -167,21 +182,68 @@ final class SimulatedLog {
     }
     long end = end();
     written.removeIf(event -> event.position() >= end);
+    writes.tailMap(end).clear();
+    losses.add(new Loss(world.nowMs, end));
+    world.allInstances().forEach(instance -> instance.lost(end));
+    world.hasProjectedLostEvent |= projected >= end;
     world.trace(() -> "the log loses its events from " + end);
+  }
+
+  /** Returns how an instance has written an event. Other writers are neither stale nor late. */
+  @Nullable Write writeAt(long position) {
+    return writes.get(position);
+  }
+
+  boolean isStale(long position) {
+    return writeAt(position) instanceof Write write && write.isStale();
+  }
+
+  boolean isLate(long position) {
+    return writeAt(position) instanceof Write write && write.isLate();
+  }
+
+  /** Release 0.7.0 neither writes nor checks the holder's stream. */
+  private AppendResult appendAs(Instance instance, Append append) {
+    List<StreamAppend> kept = new ArrayList<>(append.writes());
+    kept.removeIf(write -> instance.isRelease070 && write.stream().equals(HOLDER));
+    return direct.append(new Append(kept, append.condition()));
+  }
+
+  private void recordWrite(Instance instance, RecordedEvent event) {
+    boolean isStale = instance.isStale(instance.job());
+    boolean isLate = false;
+    if (event.type().equals("ProcessStep")) {
+      // The operator's reset and deletion leave no holder.
+      Write lease = writeAt(written("process:shop").getLast().position());
+      isLate = lease == null || !lease.instance().equals(instance);
+      world.require(
+          !isLate || isStale || instance.isRelease070 || hasEarlierReleaseFollowed(instance),
+          instance.name + " stores a step in " + event.stream() + " as a former holder");
+    }
+    writes.put(event.position(), new Write(instance, world.nowMs, isStale, isLate));
+  }
+
+  /** Returns whether release 0.7.0 has written the lease since an instance last did. */
+  private boolean hasEarlierReleaseFollowed(Instance instance) {
+    return written("process:shop").stream()
+        .filter(lease -> lease.position() > instance.lease)
+        .anyMatch(lease ->
+            writeAt(lease.position()) instanceof Write write && write.instance().isRelease070);
   }
 
   private AppendResult appendFor(Instance instance, Append append) {
     int before = written.size();
     writer = instance.name;
-    AppendResult result = direct.append(append);
+    AppendResult result = appendAs(instance, append);
     writer = "";
     for (RecordedEvent event : List.copyOf(written.subList(before, written.size()))) {
+      recordWrite(instance, event);
+      instance.saw(event);
       if (event.type().equals("ProcessProgress")) {
-        instance.lease = event.position();
         world.parallel.checkpointed(instance, event);
+        instance.wroteLease(event.position());
       }
       world.erasures.written(event, instance.job());
-      world.commands.written(event, instance);
     }
     // A random loss rarely removes a step or a command but keeps the event that caused it.
     if (instance.kind == Shop.Kind.PROCESS && world.injects(Fault.LOST_TAIL, 60)) {
@@ -228,7 +290,18 @@ final class SimulatedLog {
       world.nowMs += 10;
       throw new EventLogException(EventLogException.Kind.UNAVAILABLE, "the log is down");
     }
+    if (world.isGuarded && instance.hasSeenLostEvent()) {
+      throw new EventLogException(EventLogException.Kind.INVALID, "the log has lost events");
+    }
     T result = request.get();
+    if (result instanceof Page page) {
+      page.events().forEach(instance::saw);
+      long last = end() - 1;
+      instance.reached = Math.max(instance.reached, last);
+      if (instance.kind == Shop.Kind.PROJECTION) {
+        projected = Math.max(projected, last);
+      }
+    }
     // Events are written and deadlines pass while a reply that says "no more events" is on its way.
     if (instance.kind == Shop.Kind.PROCESS && result instanceof Page page && page.next() >= end()) {
       delayLastPage(instance);

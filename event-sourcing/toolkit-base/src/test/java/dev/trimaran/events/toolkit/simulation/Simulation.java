@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** One seeded run: a period with writers and faults, a recovery, and an idle period. */
 final class Simulation implements AutoCloseable {
@@ -39,7 +40,17 @@ final class Simulation implements AutoCloseable {
   final int partitions;
   final int maxConcurrency;
   final boolean usesSql;
+
+  /** Whether the log rejects an instance that has seen a lost event. */
+  final boolean isGuarded;
+
+  /** Whether some instances store steps without checking who holds the lease. */
+  final boolean hasRelease070;
+
   long nowMs;
+
+  /** Whether a projection has read an event that the log has lost, so that its rows may be wrong. */
+  boolean hasProjectedLostEvent;
 
   /** Counts the application's calls, because a busy projection writes nothing to the log. */
   int calls;
@@ -55,6 +66,7 @@ final class Simulation implements AutoCloseable {
 
   private final Accounts accounts = new Accounts(this);
   private final Set<String> violations = new LinkedHashSet<>();
+  private final Set<String> involved = new LinkedHashSet<>();
   private boolean isFaulty = true;
 
   private int depth;
@@ -78,6 +90,8 @@ final class Simulation implements AutoCloseable {
     callTimeout = has(Fault.TIMEOUT) ? Duration.ofMillis(Shop.LEASE_MS / 2) : Timeouts.MAX;
     partitions = 1 + random.nextInt(2);
     maxConcurrency = pick(List.of(1, 3, MAX_CONCURRENCY, MAX_CONCURRENCY));
+    isGuarded = random.nextBoolean();
+    hasRelease070 = random.nextInt(3) == 0;
     usesSql = random.nextInt(4) == 0;
     latest = new Release(has(Fault.ADDED_TYPE), has(Fault.UPCASTER));
     // The database is the most expensive part, so most seeds omit it.
@@ -90,6 +104,14 @@ final class Simulation implements AutoCloseable {
     if (!condition) {
       trace(() -> "VIOLATION " + violation);
       violations.add(violation);
+    }
+  }
+
+  /** Like {@link #require(boolean, String)}, and adds the order's history to the report. */
+  void require(String order, boolean condition, String violation) {
+    require(condition, violation);
+    if (!condition) {
+      involved.add(order);
     }
   }
 
@@ -113,6 +135,10 @@ final class Simulation implements AutoCloseable {
 
   List<Instance> instancesOf(Shop.Kind kind) {
     return instances.stream().filter(instance -> instance.kind == kind).toList();
+  }
+
+  Stream<Instance> allInstances() {
+    return Stream.concat(instances.stream(), retired.stream());
   }
 
   Instant wall() {
@@ -154,7 +180,12 @@ final class Simulation implements AutoCloseable {
       recover();
     }
     check();
-    return violations.stream().map(violation -> violation + " under " + faults).toList();
+    List<String> report = new ArrayList<>(violations);
+    if (!report.isEmpty()) {
+      report.add("under " + faults + (isGuarded ? " with" : " without") + " a guard");
+      involved.stream().limit(2).forEach(order -> report.add(KeyHistory.of(log, order)));
+    }
+    return report;
   }
 
   private void recover() {
@@ -189,7 +220,7 @@ final class Simulation implements AutoCloseable {
       if (kinds.contains(Shop.Kind.PROJECTION)) {
         var expected = new Expectation(this, Shop.Kind.PROJECTION, order);
         List<String> rows = database.rows(order);
-        require(expected.isMetBy(rows), "the read model has " + rows + " instead of " + expected);
+        require(order, expected.isMetBy(rows), "the read model has " + rows + " instead of " + expected);
       }
     }
     erasures.check();
@@ -229,12 +260,15 @@ final class Simulation implements AutoCloseable {
 
   private void step(int index) {
     Instance instance = instances.get(index);
+    if (isGuarded && instance.hasSeenLostEvent() && (!isFaulty || random.nextInt(10) == 0)) {
+      instance.isCrashed = true; // The operator restarts it, as the log's error advises.
+    }
     if (instance.isCrashed || instance.worker.query(WorkerCore::isClosed)) {
       boolean hasStopped =
           instance.worker.query(WorkerCore::failure).orElse(null) instanceof WorkerException;
       require(
-          !hasStopped || log.losses > 0 || instance.isDeleted,
-          "a " + instance.kind + " has stopped without a reason");
+          !hasStopped || instance.hasReachedLostPosition || instance.isDeleted,
+          instance.name + " has stopped without a reason: " + instance.worker.query(WorkerCore::failure));
       if (random.nextInt(6) == 0 || !isFaulty) {
         retired.add(instance);
         instances.set(

@@ -1,0 +1,18 @@
+package dev.trimaran.events.toolkit.simulation;
+
+/**
+ * How an instance came to write an event.
+ *
+ * @param isStale whether the instance had seen an event that the log had lost, and had not verified
+ *     its position since. A log with a guard has no such writes
+ * @param isLate whether the event is a step, and another instance had taken the lease. That is
+ *     possible only if one of the two runs release 0.7.0
+ */
+record Write(Instance instance, long timeMs, boolean isStale, boolean isLate) {
+
+  @Override
+  public String toString() {
+    return "%s at %s ms%s%s"
+        .formatted(instance.name, timeMs, isStale ? ", stale" : "", isLate ? ", late" : "");
+  }
+}
