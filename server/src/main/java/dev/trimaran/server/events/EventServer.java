@@ -351,6 +351,7 @@ public final class EventServer implements AutoCloseable {
         new Truncation(node.reader(), services.randomness()),
         services.barrier(),
         services.clock(),
+        services.randomness(),
         calls);
   }
 

@@ -3,11 +3,16 @@ package dev.trimaran.testcluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.events.toolkit.EventStore;
 import dev.trimaran.events.toolkit.decider.Decider;
+import dev.trimaran.events.toolkit.log.Append;
+import dev.trimaran.events.toolkit.log.AppendResult;
 import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.log.EventQuery;
+import dev.trimaran.events.toolkit.log.ExpectedRevision;
+import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.process.Action;
@@ -21,6 +26,13 @@ import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.subscription.Subscription;
 import dev.trimaran.testcluster.model.Service;
 import dev.trimaran.testsupport.Await;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ManagedChannel;
+import io.grpc.ManagedChannelBuilder;
+import io.grpc.MethodDescriptor;
 import io.kurrent.dbclient.CreatePersistentSubscriptionToStreamOptions;
 import io.kurrent.dbclient.EventData;
 import io.kurrent.dbclient.KurrentDBClient;
@@ -41,6 +53,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -56,6 +69,7 @@ class EventRestoreTest {
   static final TrimaranCluster CLUSTER = TrimaranCluster.builder().eventStore().build();
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final String REMEDY = "after a restore or recovery, restart the application";
 
   sealed interface Event {}
 
@@ -256,20 +270,83 @@ class EventRestoreTest {
   @Test
   void aClientRejectsAStoreThatLostEventsWithoutAReset() {
     order("pen");
-    try (EventStore reader = connect(Duration.ofSeconds(2))) {
-      Await.until("the reader has seen the event", () -> readOrders(reader).contains("pen"));
+    try (EventStore reader = connect(TIMEOUT)) {
+      assertThat(reader.read("orders")).hasSize(1);
       CLUSTER.engine().clear();
-      Await.until(
-          "the error names the cause", () -> readOrders(reader).contains("restored from a backup"));
+      assertThatThrownBy(() -> reader.read("orders"))
+          .isInstanceOf(EventLogException.class)
+          .hasMessageContaining(REMEDY);
+
+      CLUSTER.reset();
+      assertThat(reader.read("orders")).isEmpty();
     }
   }
 
-  private static String readOrders(EventStore reader) {
-    try {
-      return reader.read("orders").toString();
-    } catch (EventLogException e) {
-      assertThat(e.kind()).isEqualTo(EventLogException.Kind.UNAVAILABLE);
-      return e.toString();
+  @Test
+  void workersNameTheRemedyAfterALossWithoutAReset() throws Exception {
+    database.setURL("jdbc:h2:mem:loss;DB_CLOSE_DELAY=-1");
+    Decider<Input<Ordered>, Integer, Action> ship =
+        Decider.of(
+            0,
+            (input, sent) -> List.of(new Action.Send("parcels", new Shipped(sent))),
+            (sent, action) -> sent + 1);
+    var shipping =
+        ProcessDefinition.of("shipping", ship)
+            .follows(Ordered.class, event -> "all")
+            .commands(Event.class, COUNT);
+    try (var projection = Projector.of(store.log(), store.events(), database).async(items("lost"));
+        var handler =
+            store.handler("mail").fromNow().on(Ordered.class, (event, call) -> {}).start();
+        var process = store.worker(shipping).start()) {
+      long position = order("pen");
+      assertThat(projection.await(position, TIMEOUT)).isTrue();
+      assertThat(handler.await(position, TIMEOUT)).isTrue();
+      Await.until("a parcel is shipped", () -> !store.read("parcels").isEmpty());
+
+      CLUSTER.engine().clear();
+
+      Await.until("the projection fails", () -> projection.failure().toString().contains(REMEDY));
+      Await.until("the handler fails", () -> handler.failure().toString().contains(REMEDY));
+      Await.until("the process fails", () -> process.failure().toString().contains(REMEDY));
+    }
+  }
+
+  @Test
+  void aWriteThatOverlapsAResetIsNotRejected() throws Exception {
+    var isSending = new CompletableFuture<Boolean>();
+    var mayContinue = new CompletableFuture<Boolean>();
+    var isArmed = new AtomicBoolean();
+    ClientInterceptor delay =
+        new ClientInterceptor() {
+          @Override
+          public <Q, R> ClientCall<Q, R> interceptCall(
+              MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
+            if (isArmed.get()) {
+              isSending.complete(true);
+              mayContinue.join();
+            }
+            return next.newCall(method, options);
+          }
+        };
+    ManagedChannel channel =
+        ManagedChannelBuilder.forTarget(CLUSTER.eventStoreEndpoints().getFirst())
+            .usePlaintext()
+            .intercept(delay)
+            .build();
+    try (var log = RemoteEventLog.over(List.of(channel), TIMEOUT)) {
+      order("pen");
+      ProposedEvent event = log.read(Read.stream("orders")).events().getFirst().event();
+      isArmed.set(true);
+      var result =
+          CompletableFuture.supplyAsync(
+              () -> log.append(Append.to("copies", ExpectedRevision.ANY, List.of(event))),
+              Thread::startVirtualThread);
+      isSending.join();
+
+      CLUSTER.reset();
+      mayContinue.complete(true);
+
+      assertThat(result.get()).isInstanceOf(AppendResult.Written.class);
     }
   }
 

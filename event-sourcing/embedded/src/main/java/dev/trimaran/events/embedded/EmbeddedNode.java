@@ -161,6 +161,7 @@ final class EmbeddedNode implements AutoCloseable {
             truncation,
             node.raft()::readIndex,
             world.clock(),
+            world.randomness(),
             new CallMemory(node.memory(), world.clock()));
     return InProcessServerBuilder.forName(name)
         .directExecutor()

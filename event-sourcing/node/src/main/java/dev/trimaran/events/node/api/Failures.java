@@ -111,6 +111,17 @@ public final class Failures {
             + " reset it and read from the start.");
   }
 
+  /** Returns the error for a client that has seen an event which the store no longer has. */
+  public static StatusRuntimeException lostEvents(long position) {
+    return failure(
+        Status.FAILED_PRECONDITION,
+        "lost-events",
+        "the event store has lost events, including the event at position "
+            + position
+            + "; after a restore or recovery, restart the application and rebuild read models that"
+            + " are stored elsewhere");
+  }
+
   public static StatusRuntimeException streamDeleted(String stream) {
     return failure(
         Status.FAILED_PRECONDITION,

@@ -104,7 +104,7 @@ final class AppendMessages {
     };
   }
 
-  static AppendEventsResponse response(CommandResult result) {
+  static AppendEventsResponse.Builder response(CommandResult result) {
     var response = AppendEventsResponse.newBuilder();
     switch (result) {
       case CommandResult.Written written -> {
@@ -127,6 +127,6 @@ final class AppendMessages {
           response.setConditionFailed(
               AppendEventsResponse.ConditionFailed.newBuilder().setPosition(position));
     }
-    return response.build();
+    return response;
   }
 }

@@ -12,6 +12,7 @@ import dev.trimaran.events.client.log.ReadEventsRequest;
 import dev.trimaran.events.client.log.ReadEventsResponse;
 import dev.trimaran.events.client.log.ReportProjectionRequest;
 import dev.trimaran.events.client.log.ReportProjectionResponse;
+import dev.trimaran.events.client.log.SeenEvent;
 import dev.trimaran.events.client.log.TruncateStreamRequest;
 import dev.trimaran.events.client.log.TruncateStreamResponse;
 import dev.trimaran.events.core.model.EventCommand;
@@ -24,7 +25,9 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -56,6 +59,7 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
   private static final long RESULT_BYTES_PER_WRITE = 20;
 
   private final EventLogContext context;
+  private final SeenEvents seenEvents;
   private final PageReads pages;
   private final Truncations truncations;
   private final ProjectionReports reports;
@@ -70,7 +74,8 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
   public EventLogService(EventLogContext context, ProjectionReports reports) {
     this.reports = reports;
     this.context = context;
-    this.pages = new PageReads(context);
+    this.seenEvents = new SeenEvents(context, this::awaitLatest);
+    this.pages = new PageReads(context, seenEvents.incarnation());
     this.truncations = new Truncations(context);
   }
 
@@ -81,6 +86,7 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
         observer,
         AppendMessages.heapBytes(request),
         request,
+        request.getSeenList(),
         now -> AppendMessages.command(request, now));
   }
 
@@ -88,6 +94,7 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
       StreamObserver<AppendEventsResponse> observer,
       long heapBytes,
       Message request,
+      List<SeenEvent> seen,
       LongFunction<EventCommand> convert) {
     PendingAppend memory = context.memory().newAppend();
     try {
@@ -96,11 +103,18 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
       if (command instanceof EventCommand.Append append) {
         context.memory().reserveReply(RESULT_BYTES_PER_WRITE * append.writes().size());
       }
+      CompletableFuture<?> checked = seenEvents.checkWithoutBlocking(seen);
       memory
-          .write(() -> context.writer().write(command))
+          .writeAfter(
+              checked,
+              () -> {
+                checked.join(); // Throws if the check has failed.
+                return context.writer().write(command);
+              })
           .whenComplete((result, failure) -> {
             if (failure == null) {
-              observer.onNext(AppendMessages.response(result));
+              observer.onNext(
+                  AppendMessages.response(result).setIncarnation(seenEvents.incarnation()).build());
               observer.onCompleted();
             } else {
               observer.onError(EventLogFailures.forAppend(failure));
@@ -123,6 +137,7 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
                 observer,
                 AppendMessages.heapBytes(request),
                 request,
+                List.of(),
                 now -> AppendMessages.command(request, now)));
   }
 
@@ -135,6 +150,7 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
         () -> context.memory().task(2L * request.getSerializedSize()),
         page::close,
         () -> {
+          seenEvents.check(request.getSeenList());
           if (request.getLatest()) {
             awaitLatest();
           }
@@ -154,6 +170,7 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
         () -> context.memory().subscriber(0),
         () -> {},
         () -> {
+          seenEvents.check(request.getSeenList());
           for (long left = timeoutMs;
               left > 0
                   && context.reader().nextPosition() < applied
@@ -179,8 +196,10 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
         () -> {},
         () -> {
           awaitLatest();
+          seenEvents.check(request.getSeenList());
           return AppendMessages.response(
-              truncations.delete(AppendMessages.guard(request.getGuard())));
+                  truncations.delete(AppendMessages.guard(request.getGuard())))
+              .build();
         });
   }
 
@@ -194,6 +213,7 @@ public final class EventLogService extends EventLogGrpc.EventLogImplBase {
         () -> {},
         () -> {
           awaitLatest();
+          seenEvents.check(request.getSeenList());
           truncations.truncate(request.getStream(), request.getBefore());
           return TruncateStreamResponse.newBuilder()
               .setApplied(context.reader().nextPosition())

@@ -17,11 +17,15 @@ final class EventMessages {
 
   private EventMessages() {}
 
+  static EventId id(ByteString bytes) {
+    Checks.argument(bytes.size() == ID_BYTES, "an event id must be a UUID of 16 bytes");
+    ByteBuffer id = bytes.asReadOnlyByteBuffer();
+    return new EventId(id.getLong(), id.getLong());
+  }
+
   static dev.trimaran.events.core.model.ProposedEvent proposed(ProposedEvent message) {
-    Checks.argument(message.getId().size() == ID_BYTES, "an event id must be a UUID of 16 bytes");
-    ByteBuffer id = message.getId().asReadOnlyByteBuffer();
     return new dev.trimaran.events.core.model.ProposedEvent(
-        new EventId(id.getLong(), id.getLong()),
+        id(message.getId()),
         message.getType(),
         switch (message.getContentType()) {
           case JSON -> ContentType.JSON;

@@ -34,8 +34,10 @@ final class PageReads {
   private static final long TOMBSTONED = Long.MAX_VALUE;
 
   private final EventLogContext context;
+  private final long incarnation;
 
-  PageReads(EventLogContext context) {
+  PageReads(EventLogContext context, long incarnation) {
+    this.incarnation = incarnation;
     this.context = context;
   }
 
@@ -53,7 +55,8 @@ final class PageReads {
           case SELECTION_NOT_SET ->
               throw new IllegalArgumentException("a read must specify a stream or a query");
         };
-    ReadEventsResponse response = page.setApplied(context.reader().nextPosition()).build();
+    ReadEventsResponse response =
+        page.setApplied(context.reader().nextPosition()).setIncarnation(incarnation).build();
     context.memory().awaitReply(response.getSerializedSize());
     return response;
   }

@@ -3,6 +3,7 @@ package dev.trimaran.events.node.model;
 import dev.trimaran.base.memory.MemoryPool;
 import dev.trimaran.events.core.filter.EventSelector;
 import dev.trimaran.events.core.model.Direction;
+import dev.trimaran.events.core.model.EventId;
 import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamMetadata;
 import dev.trimaran.events.core.model.StreamNames;
@@ -61,6 +62,9 @@ public interface EventReader {
       throws IOException, InterruptedException {
     return awaitBeyond(position, timeout);
   }
+
+  /** Returns the ID of the event at a position below {@link #nextPosition}, even if scavenged. */
+  EventId idAt(long position) throws IOException;
 
   /** Returns the current state of a stream. */
   StreamState state(String stream) throws IOException;

@@ -6,6 +6,7 @@ import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.events.core.filter.EventSelector;
 import dev.trimaran.events.core.index.IndexTerm;
 import dev.trimaran.events.core.model.Direction;
+import dev.trimaran.events.core.model.EventId;
 import dev.trimaran.events.core.model.EventQuery;
 import dev.trimaran.events.core.model.IndexedName;
 import dev.trimaran.events.core.model.RecordedEvent;
@@ -94,6 +95,16 @@ public final class LogEventReader implements EventReader, LinkReader, QueryReade
   public boolean awaitChange(String stream, long position, Duration timeout)
       throws IOException, InterruptedException {
     return index.awaitChange(stream, position, timeout);
+  }
+
+  @Override
+  public EventId idAt(long position) throws IOException {
+    List<FetchedEvent> found =
+        shared
+            .fetcher
+            .withoutPayloads()
+            .range(index.view(), position, position + 1, new PageBudget(1), EventSelector.ALL);
+    return found.getFirst().event().event().id();
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.trimaran.base.memory.HeapSizes;
 import dev.trimaran.base.memory.MemoryPool;
 import dev.trimaran.events.core.filter.EventSelector;
 import dev.trimaran.events.core.model.Direction;
+import dev.trimaran.events.core.model.EventId;
 import dev.trimaran.events.core.model.EventQuery;
 import dev.trimaran.events.core.model.ProposedEvent;
 import dev.trimaran.events.core.model.RecordedEvent;
@@ -132,6 +133,11 @@ public final class DecryptingReader implements EventReader, LinkReader, QueryRea
   public boolean awaitChange(String stream, long position, Duration timeout)
       throws IOException, InterruptedException {
     return events.awaitChange(stream, position, timeout);
+  }
+
+  @Override
+  public EventId idAt(long position) throws IOException {
+    return events.idAt(position);
   }
 
   @Override

@@ -67,6 +67,7 @@ final class ConcurrentTruncationsTest extends GroupsCase {
             new Truncation(node.reader(), new SeededRandomness(5)),
             node.raft()::readIndex,
             groups.node.services().clock(),
+            groups.node.services().randomness(),
             groups.node.memory);
     var answers = new Answers<TruncateStreamResponse>();
     new EventLogService(ports)

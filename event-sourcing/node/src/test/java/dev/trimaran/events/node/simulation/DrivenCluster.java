@@ -7,6 +7,7 @@ import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.events.core.model.CommandResult;
 import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.EventCommand;
+import dev.trimaran.events.core.model.EventId;
 import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamMetadata;
 import dev.trimaran.events.core.model.StreamState;
@@ -89,6 +90,13 @@ final class DrivenCluster {
     public boolean awaitBeyond(long position, Duration timeout)
         throws IOException, InterruptedException {
       return reader.awaitBeyond(position, timeout);
+    }
+
+    @Override
+    public EventId idAt(long position) throws IOException {
+      synchronized (DrivenCluster.this) {
+        return reader.idAt(position);
+      }
     }
 
     @Override

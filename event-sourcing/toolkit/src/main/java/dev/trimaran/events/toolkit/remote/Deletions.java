@@ -4,6 +4,7 @@ import dev.trimaran.events.client.failover.CallOutcome;
 import dev.trimaran.events.client.log.AppendEventsResponse;
 import dev.trimaran.events.client.log.DeleteStreamRequest;
 import dev.trimaran.events.client.log.EventLogGrpc;
+import dev.trimaran.events.client.log.SeenEvent;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.AppendResult;
 import dev.trimaran.events.toolkit.log.EventLogException;
@@ -35,8 +36,11 @@ final class Deletions {
       new Method<>(EventLogGrpc.getDeleteStreamMethod(), "", Duration.ZERO);
 
   private final RetryingCalls calls;
+  private final List<SeenEvent> seen;
 
-  Deletions(RetryingCalls calls) {
+  /** Creates an instance whose requests carry the given {@link HighWaterMark marks}. */
+  Deletions(RetryingCalls calls, List<SeenEvent> seen) {
+    this.seen = seen;
     this.calls = calls;
   }
 
@@ -89,7 +93,10 @@ final class Deletions {
   private AppendResult request(String stream, ExpectedRevision expected, Duration timeout) {
     Append guard = Append.to(stream, expected, List.of());
     var request =
-        DeleteStreamRequest.newBuilder().setGuard(LogMessages.request(guard).getWrites(0)).build();
+        DeleteStreamRequest.newBuilder()
+            .setGuard(LogMessages.write(guard.writes().getFirst()))
+            .addAllSeen(seen)
+            .build();
     if (expected.equals(ExpectedRevision.NO_STREAM)) {
       return LogMessages.result(guard, calls.call(PROBE, request, timeout));
     }

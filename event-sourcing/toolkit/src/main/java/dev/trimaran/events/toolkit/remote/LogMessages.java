@@ -6,6 +6,8 @@ import dev.trimaran.events.client.log.AppendCondition;
 import dev.trimaran.events.client.log.AppendEventsRequest;
 import dev.trimaran.events.client.log.AppendEventsResponse;
 import dev.trimaran.events.client.log.EventQuery;
+import dev.trimaran.events.client.log.ReadEventsResponse;
+import dev.trimaran.events.client.log.SeenEvent;
 import dev.trimaran.events.client.log.StreamAppend;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.AppendResult;
@@ -15,8 +17,10 @@ import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import java.nio.ByteBuffer;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Converts between the request and result types of {@link dev.trimaran.events.toolkit.log.EventLog}
@@ -28,8 +32,8 @@ final class LogMessages {
 
   private LogMessages() {}
 
-  static AppendEventsRequest request(Append append) {
-    var request = AppendEventsRequest.newBuilder();
+  static AppendEventsRequest request(Append append, List<SeenEvent> seen) {
+    var request = AppendEventsRequest.newBuilder().addAllSeen(seen);
     append.writes().forEach(write -> request.addWrites(write(write)));
     if (append.condition() != null) {
       request.setCondition(
@@ -40,7 +44,7 @@ final class LogMessages {
     return request.build();
   }
 
-  private static StreamAppend write(dev.trimaran.events.toolkit.log.StreamAppend write) {
+  static StreamAppend write(dev.trimaran.events.toolkit.log.StreamAppend write) {
     var message = StreamAppend.newBuilder().setStream(write.stream());
     switch (write.expected()) {
       case ExpectedRevision.Any ignored -> message.setExpectation(StreamAppend.Expectation.ANY);
@@ -109,6 +113,33 @@ final class LogMessages {
     var write = append.writes().get(violation.getWrite());
     return new AppendResult.Violation(
         violation.getWrite(), write.stream(), write.expected(), violation.getLast());
+  }
+
+  /**
+   * Returns the last event that an append has written, or null if there is none or it is unknown.
+   */
+  static @Nullable SeenEvent latest(AppendEventsRequest request, AppendEventsResponse response) {
+    List<StreamAppend> writes =
+        request.getWritesList().stream().filter(write -> write.getEventsCount() > 0).toList();
+    // The writes of a repeated append may have been stored in another order.
+    boolean isAmbiguous = response.getWritten().getWasThere() && writes.size() > 1;
+    return !response.hasWritten() || writes.isEmpty() || isAmbiguous
+        ? null
+        : seen(
+            response.getWritten().getPosition(),
+            writes.getLast().getEventsList().getLast().getId());
+  }
+
+  /** Returns the event of a page that has the highest position, or null if the page is empty. */
+  static @Nullable SeenEvent latest(ReadEventsResponse page) {
+    return page.getEventsList().stream()
+        .max(Comparator.comparingLong(event -> event.getPosition()))
+        .map(event -> seen(event.getPosition(), event.getEvent().getId()))
+        .orElse(null);
+  }
+
+  private static SeenEvent seen(long position, ByteString id) {
+    return SeenEvent.newBuilder().setPosition(position).setId(id).build();
   }
 
   static List<RecordedEvent> events(List<dev.trimaran.events.client.log.RecordedEvent> messages) {

@@ -11,6 +11,7 @@ import dev.trimaran.events.client.log.EventLogGrpc;
 import dev.trimaran.events.client.log.ReadEventsRequest;
 import dev.trimaran.events.client.log.ReadEventsResponse;
 import dev.trimaran.events.client.log.ReportProjectionRequest;
+import dev.trimaran.events.client.log.SeenEvent;
 import dev.trimaran.events.client.log.TruncateStreamRequest;
 import dev.trimaran.events.client.log.TruncateStreamResponse;
 import dev.trimaran.events.client.subjects.ForgetReq;
@@ -35,6 +36,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 
 /**
  * A client for the event log of a cluster. Calls go to the node that last responded. If that node
@@ -46,6 +48,10 @@ import java.util.concurrent.atomic.AtomicReference;
  *
  * <p>A read never returns older data than a previous read, even after a failover. The node that
  * serves the read first waits until it has every event that this client has already seen.
+ *
+ * <p>If a restore or a forced recovery loses an event that this client has read or written, all
+ * further calls except {@link #report} fail as {@link EventLogException.Kind#INVALID}. The
+ * application must then be restarted. Servers before 0.8.0 do not make this check.
  *
  * <pre>{@code
  * try (var log = RemoteEventLog.connect("10.0.0.1:2113,10.0.0.2:2113,10.0.0.3:2113")) { ... }
@@ -88,30 +94,39 @@ public final class RemoteEventLog implements EventLog {
 
   private final NodeChannels nodes;
   private final RetryingCalls calls;
-  private final Deletions deletions;
   private final Duration timeout;
   private final String user;
 
   /**
-   * The length of the longest log that any node has reported to this client, in events. A node must
-   * have applied at least this many events before it serves a read. Only a reset by a test cluster
-   * starts a new history.
+   * What this client has seen of the log. Only a reset by a test cluster starts a new history.
+   *
+   * @param applied the length of the longest log that any node has reported, in events. A node must
+   *     have applied at least this many events before it serves a read
    */
-  private record History(long resetNumber, AtomicLong applied) {
+  private record History(long resetNumber, AtomicLong applied, HighWaterMark mark) {
+    History(long resetNumber, long applied) {
+      this(resetNumber, new AtomicLong(applied), new HighWaterMark());
+    }
+
     void noteApplied(long events) {
       applied.accumulateAndGet(events, Math::max);
     }
+
+    AppendResult noteApplied(AppendResult result) {
+      if (result instanceof AppendResult.Written written) {
+        noteApplied(written.position() + 1);
+      }
+      return result;
+    }
   }
 
-  private final AtomicReference<History> history =
-      new AtomicReference<>(new History(0, new AtomicLong()));
+  private final AtomicReference<History> history = new AtomicReference<>(new History(0, 0));
 
   private RemoteEventLog(
       NodeChannels nodes, Duration timeout, Duration attemptTimeout, String user) {
     this.user = user;
     this.nodes = nodes;
     this.calls = new RetryingCalls(nodes, Timeouts.clamp(attemptTimeout));
-    this.deletions = new Deletions(calls);
     this.timeout = Timeouts.clamp(timeout);
   }
 
@@ -155,35 +170,42 @@ public final class RemoteEventLog implements EventLog {
   private History history() {
     var reset = EventStoreResets.latest(nodes::endpoints);
     long kept = reset.awaitEvents();
-    return history.updateAndGet(known ->
-        known.resetNumber() >= reset.number()
-            ? known
-            : new History(reset.number(), new AtomicLong(kept)));
+    return history.updateAndGet(
+        known -> known.resetNumber() >= reset.number() ? known : new History(reset.number(), kept));
   }
 
   private boolean wasReset(History known) {
     return nodes.resetNumber() != known.resetNumber();
   }
 
+  /** Makes a write, and repeats it if it was rejected only because a test has reset the store. */
+  private <R> R write(BiFunction<History, List<SeenEvent>, R> call) {
+    while (true) {
+      History known = history();
+      try {
+        return known.mark().guard(seen -> call.apply(known, seen));
+      } catch (EventLogException e) {
+        if (!known.mark().hasLostEvents() || !e.isDefinite() || !wasReset(known)) {
+          throw e;
+        }
+      }
+    }
+  }
+
   @Override
   public AppendResult append(Append append) {
-    History known = history();
-    AppendResult result =
-        LogMessages.result(append, calls.call(APPEND, LogMessages.request(append), timeout));
-    if (result instanceof AppendResult.Written written) {
-      known.noteApplied(written.position() + 1);
-    }
-    return result;
+    return write((known, seen) -> {
+      AppendEventsRequest request = LogMessages.request(append, seen);
+      AppendEventsResponse response = calls.call(APPEND, request, timeout);
+      known.mark().observe(seen, response.getIncarnation(), LogMessages.latest(request, response));
+      return known.noteApplied(LogMessages.result(append, response));
+    });
   }
 
   @Override
   public AppendResult delete(String stream, ExpectedRevision expected) {
-    History known = history();
-    AppendResult result = deletions.delete(stream, expected, timeout);
-    if (result instanceof AppendResult.Written written) {
-      known.noteApplied(written.position() + 1);
-    }
-    return result;
+    return write((known, seen) ->
+        known.noteApplied(new Deletions(calls, seen).delete(stream, expected, timeout)));
   }
 
   /**
@@ -198,19 +220,24 @@ public final class RemoteEventLog implements EventLog {
     long start = System.nanoTime();
     long last = read(Read.stream(stream).backwards().atMost(1).upToDate()).last();
     Duration remaining = timeout.minusNanos(System.nanoTime() - start);
-    var request =
-        TruncateStreamRequest.newBuilder()
-            .setStream(stream)
-            .setBefore(last < before ? last + 1 : before);
-    history().noteApplied(calls.call(TRUNCATE, request.build(), remaining).getApplied());
+    write((known, seen) -> {
+      var request =
+          TruncateStreamRequest.newBuilder()
+              .setStream(stream)
+              .setBefore(last < before ? last + 1 : before)
+              .addAllSeen(seen);
+      TruncateStreamResponse response = calls.call(TRUNCATE, request.build(), remaining);
+      known.noteApplied(response.getApplied());
+      return response;
+    });
   }
 
   @Override
   public boolean forget(String subject) {
     SubjectMetadata.checkName(subject);
-    return calls
-        .call(FORGET, ForgetReq.newBuilder().setSubject(subject).build(), timeout)
-        .getForgotten();
+    // An erasure does not depend on the events that the client has seen, so it carries no mark.
+    var request = ForgetReq.newBuilder().setSubject(subject).build();
+    return write((known, seen) -> calls.call(FORGET, request, timeout)).getForgotten();
   }
 
   @Override
@@ -227,9 +254,12 @@ public final class RemoteEventLog implements EventLog {
     }
     while (true) {
       History known = history();
+      HighWaterMark mark = known.mark();
+      request.setApplied(known.applied().get()).clearSeen();
       try {
         ReadEventsResponse page =
-            calls.call(READ, request.setApplied(known.applied().get()).build(), timeout);
+            mark.guard(seen -> calls.call(READ, request.addAllSeen(seen).build(), timeout));
+        mark.observe(request.getSeenList(), page.getIncarnation(), LogMessages.latest(page));
         known.noteApplied(page.getApplied());
         return new Page(
             LogMessages.events(page.getEventsList()),
@@ -266,10 +296,12 @@ public final class RemoteEventLog implements EventLog {
     var request =
         AwaitEventsRequest.newBuilder()
             .setApplied(Math.min(position, Long.MAX_VALUE - 2) + 2)
-            .setTimeoutMs((int) poll.toMillis())
-            .build();
+            .setTimeoutMs((int) poll.toMillis());
+    HighWaterMark mark = known.mark();
     try {
-      AwaitEventsResponse response = calls.call(AWAIT, request, poll.plus(timeout));
+      AwaitEventsResponse response =
+          mark.guard(
+              seen -> calls.call(AWAIT, request.addAllSeen(seen).build(), poll.plus(timeout)));
       known.noteApplied(response.getApplied());
       return response.getApplied() - 1 > position;
     } catch (EventLogException e) {

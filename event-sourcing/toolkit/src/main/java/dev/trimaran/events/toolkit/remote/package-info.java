@@ -4,7 +4,8 @@
  *
  * <p>{@code RemoteEventLog} sends its requests through {@code RetryingCalls}, which sets the
  * timeouts and converts failures to the toolkit's exceptions. {@code NodeChannels} holds the
- * connections. Failover and retries are implemented in {@code dev.trimaran.events.client.failover}.
+ * connections, and {@code HighWaterMark} detects a store that has lost events. Failover and retries
+ * are implemented in {@code dev.trimaran.events.client.failover}.
  *
  * <p>See {@code docs/internals/toolkit.md} for details.
  */
