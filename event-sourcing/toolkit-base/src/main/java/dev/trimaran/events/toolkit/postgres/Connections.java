@@ -88,11 +88,16 @@ final class Connections {
   }
 
   <T> T query(Work<T> work) {
+    return reading(inDoubt -> use(work));
+  }
+
+  /** Runs a read with retries. Each attempt of a parallel call counts toward the pool's share. */
+  <T> T reading(Attempt<T> attempt) {
     return retrying(
         false,
         inDoubt -> {
           try (Permit unused = acquireShare()) {
-            return use(work);
+            return attempt.run(inDoubt);
           }
         });
   }

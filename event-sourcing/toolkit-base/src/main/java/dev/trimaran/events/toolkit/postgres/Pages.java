@@ -65,30 +65,45 @@ final class Pages {
         if (!rows.next()) {
           throw requireNonNull(mark).explain(connection);
         }
-        long last = rows.getLong(1);
-        UUID lastId = rows.getObject(4, UUID.class);
-        long finalEvent = rows.getLong(2);
-        long reached = finalEvent;
+        var header = new Header(rows);
         List<RecordedEvent> events = new ArrayList<>();
         while (rows.next()) {
-          RecordedEvent event = event(rows);
-          events.add(event);
-          reached = byRevision ? event.revision() : event.position();
+          events.add(event(rows));
         }
-        if (mark != null && lastId != null) {
-          mark.observe(last, lastId);
-        } else if (mark != null && !events.isEmpty()) {
-          RecordedEvent newest = forwards ? events.getLast() : events.getFirst();
-          mark.observe(newest.position(), newest.id());
-        }
-        return reached == finalEvent
-            ? new Page(events, forwards ? Math.max(read.from(), last + 1) : -1, true, last)
-            : new Page(events, forwards ? reached + 1 : reached - 1, false, last);
+        return page(read, header, events, mark);
       }
     }
   }
 
-  private static RecordedEvent event(ResultSet row) throws SQLException {
+  /** The first row that a read function returns; see reads.sql. */
+  record Header(long last, long finalEvent, @Nullable UUID lastId) {
+    Header(ResultSet row) throws SQLException {
+      this(row.getLong(1), row.getLong(2), row.getObject(4, UUID.class));
+    }
+  }
+
+  /** Builds a page from the rows of a read function, and advances the mark. */
+  static Page page(
+      Read read, Header header, List<RecordedEvent> events, @Nullable HighWaterMark mark) {
+    boolean forwards = read.direction() == Direction.FORWARDS;
+    long last = header.last;
+    long reached = header.finalEvent;
+    if (!events.isEmpty()) {
+      boolean byRevision = read.selection() instanceof Selection.Stream;
+      reached = byRevision ? events.getLast().revision() : events.getLast().position();
+    }
+    if (mark != null && header.lastId != null) {
+      mark.observe(last, header.lastId);
+    } else if (mark != null && !events.isEmpty()) {
+      RecordedEvent newest = forwards ? events.getLast() : events.getFirst();
+      mark.observe(newest.position(), newest.id());
+    }
+    return reached == header.finalEvent
+        ? new Page(events, forwards ? Math.max(read.from(), last + 1) : -1, true, last)
+        : new Page(events, forwards ? reached + 1 : reached - 1, false, last);
+  }
+
+  static RecordedEvent event(ResultSet row) throws SQLException {
     var tags = row.getArray(8);
     var event =
         new ProposedEvent(

@@ -35,6 +35,10 @@ import javax.sql.DataSource;
  * the PostgreSQL JDBC driver. System streams and stream settings other than {@code $maxCount} and
  * {@code $tb} are rejected as {@link EventLogException.Kind#INVALID}.
  *
+ * <p>Concurrent appends, and concurrent reads of streams, share the connection of one of their
+ * threads. The data source must therefore not choose a database or role by thread: open one log for
+ * each tenant's database. Reads are not shared if the events have row-level security.
+ *
  * <p>While subscribers wait, the log uses one connection for {@code LISTEN}. They also poll, which
  * suffices behind a pooler such as PgBouncer, or when the pool has no connection to spare.
  *
@@ -63,6 +67,7 @@ public final class PostgresEventLog implements EventLog {
   private final Connections connections;
   private final Wakeups wakeups;
   private final GroupCommit commits;
+  private final SharedReads reads;
   private final HighWaterMark mark;
   private final OwnTransactions transactions;
   private final Timestamps timestamps;
@@ -83,6 +88,7 @@ public final class PostgresEventLog implements EventLog {
     timeout = builder.timeout;
     wakeups = new Wakeups(connections, schema, builder.pollInterval);
     commits = new GroupCommit(connections, schema, mark, lockTimeout, timeout);
+    reads = new SharedReads(connections, schema, mark, timeout);
   }
 
   /** Opens the log with the default settings, as {@link Builder#open} does. */
@@ -317,7 +323,7 @@ public final class PostgresEventLog implements EventLog {
   @Override
   public Page read(Read read) {
     Restrictions.check(read);
-    return connections.query(connection -> Pages.read(connection, schema, read, mark));
+    return connections.reading(inDoubt -> reads.read(read));
   }
 
   @Override

@@ -12,6 +12,8 @@
  * append ─┘   (one round trip)                 NOTIFY
  * </pre>
  *
+ * <p>Concurrent reads of streams share a statement too; see {@code SharedReads}.
+ *
  * <p>The rules are in the SQL functions, which {@code migration.sql} installs. The Java classes
  * cache no events or revisions, so a rollback or another process cannot make them stale. See
  * docs/events/postgresql.md.
