@@ -133,7 +133,7 @@ final class PostgresSharedReadsIT {
   void largeEventsAreReadAlone() throws Exception {
     append("a", List.of(sized(70_000), sized(1)));
     append("b", List.of(sized(40_000), sized(40_000), sized(1)));
-    assertSameAsAlone(List.of(A.atMost(3), A.atMost(4), A.from(3), B));
+    assertSameAsAlone(List.of(A.atMost(3), A.from(4), A.atMost(4), A.from(3), B));
     assertThat(statements).hasValue(1 + 3);
   }
 
