@@ -115,9 +115,7 @@ abstract class LogSession implements Adapter.CallingSession {
     coverage = toStore(coverage, details.waiting(types));
     List<WorkerInput.Retry> requests = new ArrayList<>();
     requestsSince =
-        backlogs.stream()
-            .mapToLong(StoredBacklog::position)
-            .reduce(coverage.readFrom(), Math::min);
+        backlogs.stream().mapToLong(StoredBacklog::position).reduce(coverage.readFrom(), Math::min);
     if (!backlogs.isEmpty() || coverage.isReplaying()) {
       long next = streams.readRequestsSince(requestsSince, requests);
       requests.forEach(this::requested);
@@ -131,8 +129,7 @@ abstract class LogSession implements Adapter.CallingSession {
     unfinished.removeIf(item -> keys.contains(item.key()));
     undoneFrom = progress.undoneFrom();
     loadedSettled = progress.settled();
-    previous =
-        progress.with(progress.owner(), details.withMissed(coverage.missed()));
+    previous = progress.with(progress.owner(), details.withMissed(coverage.missed()));
     boolean isChanged =
         details.dueUs() == 0
             || !backlogs.isEmpty()

@@ -128,7 +128,8 @@ final class ProcessAdapter<S, E> extends LogAdapter {
   }
 
   private final class Steps extends RoutingSession<E> {
-    private final StepLog steps = new StepLog(log(), definition.name(), ProcessAdapter.this.lease.fence());
+    private final StepLog steps =
+        new StepLog(log(), definition.name(), ProcessAdapter.this.lease.fence());
     private final InstanceCache<S, E> instances = new InstanceCache<>();
     private final long claimedAt = ProcessAdapter.this.lease.lastWrite().position();
     private final ErasureWatch erasures =

@@ -28,7 +28,8 @@ final class Instance {
    * @param losses how often the log had lost its tail
    * @param verifiedLosses how many of those losses preceded the instance's last write of the lease
    */
-  record Job(Worker.Job work, long beganMs, long logEnd, long lease, int losses, int verifiedLosses) {}
+  record Job(
+      Worker.Job work, long beganMs, long logEnd, long lease, int losses, int verifiedLosses) {}
 
   private final class StartedJob {
     final Job job;
@@ -128,7 +129,9 @@ final class Instance {
   private int takeJobs(boolean followsLog) {
     int reads = 0;
     for (Worker.Job job = worker.take(followsLog); job != null; job = worker.take(followsLog)) {
-      jobs.add(new Job(job, world.nowMs, world.log.end(), lease, world.log.losses.size(), verifiedLosses));
+      jobs.add(
+          new Job(
+              job, world.nowMs, world.log.end(), lease, world.log.losses.size(), verifiedLosses));
       if (job.followsLog()) {
         reads++;
       }

@@ -24,7 +24,8 @@ final class KeyHistory {
       lines.put(event.position(), "command " + name + " by " + log.writeAt(event.position()));
     }
     var text = new StringBuilder("\norder " + order + ", with the losses " + log.losses + ":");
-    lines.forEach((position, line) -> text.append("\n  ").append(position).append(' ').append(line));
+    lines.forEach(
+        (position, line) -> text.append("\n  ").append(position).append(' ').append(line));
     return text.toString();
   }
 }

@@ -34,7 +34,8 @@ final class ProcessOracle {
     for (StoredStep step : steps) {
       world.require(order, !hasEnded, "process " + order + " continues after its end");
       world.require(
-          order, step.commands().getFirst().sent() == sent,
+          order,
+          step.commands().getFirst().sent() == sent,
           "rule 14: process " + order + " decided " + step.name() + " on a partial state");
       sent += step.commands().size();
       hasEnded = endings.contains(step.name());
@@ -50,8 +51,8 @@ final class ProcessOracle {
     // Without a guard, a running call can store a step for an event that the log has just lost.
     List<String> lost =
         actual.stream()
-            .filter(
-                input -> stale.contains(input) && !isFine(input) && !expected.inputs.contains(input))
+            .filter(input ->
+                stale.contains(input) && !isFine(input) && !expected.inputs.contains(input))
             .toList();
     actual.removeAll(lost);
     // A lost or late event sets and cancels deadlines at an unknown point.
@@ -65,7 +66,8 @@ final class ProcessOracle {
       allowEnd(actual, expected);
     }
     world.require(
-        order, expected.isMetBy(actual),
+        order,
+        expected.isMetBy(actual),
         "process " + order + " has " + actual + " instead of " + expected);
   }
 

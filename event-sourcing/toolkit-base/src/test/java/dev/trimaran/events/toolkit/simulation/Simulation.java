@@ -49,7 +49,9 @@ final class Simulation implements AutoCloseable {
 
   long nowMs;
 
-  /** Whether a projection has read an event that the log has lost, so that its rows may be wrong. */
+  /**
+   * Whether a projection has read an event that the log has lost, so that its rows may be wrong.
+   */
   boolean hasProjectedLostEvent;
 
   /** Counts the application's calls, because a busy projection writes nothing to the log. */
@@ -220,7 +222,10 @@ final class Simulation implements AutoCloseable {
       if (kinds.contains(Shop.Kind.PROJECTION)) {
         var expected = new Expectation(this, Shop.Kind.PROJECTION, order);
         List<String> rows = database.rows(order);
-        require(order, expected.isMetBy(rows), "the read model has " + rows + " instead of " + expected);
+        require(
+            order,
+            expected.isMetBy(rows),
+            "the read model has " + rows + " instead of " + expected);
       }
     }
     erasures.check();
@@ -268,7 +273,9 @@ final class Simulation implements AutoCloseable {
           instance.worker.query(WorkerCore::failure).orElse(null) instanceof WorkerException;
       require(
           !hasStopped || instance.hasReachedLostPosition || instance.isDeleted,
-          instance.name + " has stopped without a reason: " + instance.worker.query(WorkerCore::failure));
+          instance.name
+              + " has stopped without a reason: "
+              + instance.worker.query(WorkerCore::failure));
       if (random.nextInt(6) == 0 || !isFaulty) {
         retired.add(instance);
         instances.set(

@@ -1,7 +1,6 @@
 package dev.trimaran.events.toolkit.worker.core;
 
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** The result of a {@link Task}. A task with several outcomes has a subtype that lists them. */
 public sealed interface Result {
