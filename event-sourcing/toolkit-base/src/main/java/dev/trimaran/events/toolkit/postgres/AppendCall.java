@@ -17,6 +17,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -148,18 +149,26 @@ final class AppendCall {
 
   /**
    * Returns whether the appends are the usual kind: events for distinct streams at exact revisions.
+   * They may also check the revisions of other streams, as the steps of process managers do.
    */
   private boolean isIndependent() {
     Set<String> streams = new HashSet<>();
+    Set<String> checked = new HashSet<>();
     for (StreamAppend write : writes) {
-      if (expected(write) < -1
-          || write.events().isEmpty()
-          || write.stream().startsWith(StreamMetadata.PREFIX)
-          || !streams.add(write.stream())) {
+      if (expected(write) < -1 || write.stream().startsWith(StreamMetadata.PREFIX)) {
+        return false;
+      } else if (write.events().isEmpty()) {
+        checked.add(write.stream());
+      } else if (!streams.add(write.stream())) {
         return false;
       }
     }
-    return appends.stream().allMatch(append -> append.condition() == null);
+    return Collections.disjoint(streams, checked)
+        && appends.stream().allMatch(append -> append.condition() == null && hasEvents(append));
+  }
+
+  private static boolean hasEvents(Append append) {
+    return append.writes().stream().anyMatch(write -> !write.events().isEmpty());
   }
 
   private static long expected(StreamAppend write) {

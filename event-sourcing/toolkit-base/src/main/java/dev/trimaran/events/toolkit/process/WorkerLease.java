@@ -43,7 +43,6 @@ final class WorkerLease {
   private boolean isFromEarlierRelease;
   private boolean expectsHandover;
   private boolean needsLimit;
-  private boolean hasLimitedHolders;
 
   /** The revision that this instance's last claim gave to {@link WorkerLog#holderStream}. */
   private long holderRevision;
@@ -187,10 +186,6 @@ final class WorkerLease {
     Coverage known =
         new Coverage(progress.position(), stored.types(), stored.missed())
             .missing(types, progress.position());
-    if (streams.kind() == WorkerLog.Kind.PROCESS && !hasLimitedHolders) {
-      streams.log().append(Append.limit(streams.holderStream(), 1));
-      hasLimitedHolders = true;
-    }
     return write(progress.with(id, stored.withMissed(known.missed())), null, true);
   }
 

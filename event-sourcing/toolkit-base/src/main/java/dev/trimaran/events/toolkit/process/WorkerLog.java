@@ -124,7 +124,8 @@ record WorkerLog(EventLog log, Kind kind, String name) {
 
   /**
    * Returns the stream that each new holder of a process manager appends to. Unlike the lease's
-   * stream, it does not change with each checkpoint, so a step can expect its revision.
+   * stream, it does not change with each checkpoint, so a step can expect its revision. It has no
+   * {@code $maxCount}, because PostgreSQL checks a stream with limits more slowly.
    */
   String holderStream() {
     return stream("holder");
