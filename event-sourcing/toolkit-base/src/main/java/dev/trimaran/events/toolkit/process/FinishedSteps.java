@@ -28,8 +28,10 @@ record FinishedSteps(long before, long deliveredBefore, Map<String, Failure> stu
    * The point at which a process is stuck.
    *
    * @param input the failed input, if it is known
+   * @param isSettled whether the position is exact: the process has not failed, and no checkpoint
+   *     has confirmed its steps from there on
    */
-  record Failure(long position, @Nullable UUID input) {}
+  record Failure(long position, @Nullable UUID input, boolean isSettled) {}
 
   private static final JsonEvents JSON =
       JsonEvents.of(FinishedSteps.class).named(FinishedSteps.class, "TrimaranFinishedSteps");
@@ -115,9 +117,9 @@ record FinishedSteps(long before, long deliveredBefore, Map<String, Failure> stu
       if (isStream) {
         delivered = Math.min(delivered, each.position());
       } else if (settledBefore != null) {
-        all.putIfAbsent(each.key(), new Failure(Math.max(before, settledBefore), null));
+        all.putIfAbsent(each.key(), new Failure(Math.max(before, settledBefore), null, true));
       } else {
-        all.put(each.key(), new Failure(position, input == null ? null : UUID.fromString(input)));
+        all.put(each.key(), new Failure(position, input == null ? null : UUID.fromString(input), false));
       }
     }
     return new FinishedSteps(
@@ -131,6 +133,10 @@ record FinishedSteps(long before, long deliveredBefore, Map<String, Failure> stu
       return before;
     }
     long from = failure.position();
+    if (failure.isSettled()) {
+      // A later chain proves nothing here: a log without a guard can store it after a lost command.
+      return Math.min(from, before);
+    }
     if (failure.input() != null) {
       long chain = history.chainOf(failure.input());
       if (chain >= 0) {

@@ -259,8 +259,7 @@ abstract class LogSession implements Adapter.CallingSession {
     Checkpoint checkpoint = save.checkpoint();
     // After a failover, another instance's lease can have the expected revision.
     if (checkpoint == null) {
-      return holdsLease()
-              && lease.write(claimed.with(owner, Objects.requireNonNull(claimed.details())), null)
+      return holdsLease() && lease.write(lease.progress().with(owner, lease.details()), null)
           ? Result.OK
           : Result.REJECTED;
     }

@@ -78,7 +78,8 @@ final class Instance {
   /** The last position of the log in any page, even if this instance did not receive that event. */
   long reached = -1;
 
-  boolean hasReachedLostPosition;
+  /** Like {@link #lastSeenLoss}, for {@link #reached}. */
+  private int lastReachedLoss;
 
   Instance(Simulation world, Shop.Kind kind, Release release) {
     this.world = world;
@@ -170,11 +171,23 @@ final class Instance {
 
   /** Records that the log has lost its events from a position on. */
   void lost(long from) {
-    hasReachedLostPosition |= Math.max(seen, reached) >= from;
+    if (Math.max(seen, reached) >= from) {
+      lastReachedLoss = world.log.losses.size();
+      reached = from - 1;
+    }
     if (seen >= from) {
       lastSeenLoss = world.log.losses.size();
       seen = from - 1;
     }
+  }
+
+  boolean hasReachedLostPosition() {
+    return lastReachedLoss > 0;
+  }
+
+  /** The guard does not cover the positions that a query has passed without returning an event. */
+  boolean mayPassLostPosition(Job job) {
+    return lastReachedLoss > job.verifiedLosses();
   }
 
   boolean hasSeenLostEvent() {

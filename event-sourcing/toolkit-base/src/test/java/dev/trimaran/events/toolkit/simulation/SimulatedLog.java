@@ -212,7 +212,9 @@ final class SimulatedLog {
   private void recordWrite(Instance instance, RecordedEvent event) {
     boolean isStale = instance.isStale(instance.job());
     boolean isLate = false;
-    if (event.type().equals("ProcessStep")) {
+    if (event.type().equals("ProcessProgress")) {
+      isStale = instance.mayPassLostPosition(instance.job()) || repeatsStaleCheckpoint(event);
+    } else if (event.type().equals("ProcessStep")) {
       // The operator's reset and deletion leave no holder.
       Write lease = writeAt(written("process:shop").getLast().position());
       isLate = lease == null || !lease.instance().equals(instance);
@@ -221,6 +223,16 @@ final class SimulatedLog {
           instance.name + " stores a step in " + event.stream() + " as a former holder");
     }
     writes.put(event.position(), new Write(instance, world.nowMs, isStale, isLate));
+  }
+
+  /** A claim or a release of the lease copies the checkpoint. */
+  private boolean repeatsStaleCheckpoint(RecordedEvent lease) {
+    return written(lease.stream()).reversed().stream()
+        .skip(1)
+        .limit(1)
+        .filter(previous -> isStale(previous.position()))
+        .anyMatch(previous ->
+            json(previous).at("/details/evidence").equals(json(lease).at("/details/evidence")));
   }
 
   /** Returns whether release 0.7.0 has written the lease since an instance last did. */

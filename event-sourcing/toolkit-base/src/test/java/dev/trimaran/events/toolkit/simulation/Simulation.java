@@ -272,7 +272,7 @@ final class Simulation implements AutoCloseable {
       boolean hasStopped =
           instance.worker.query(WorkerCore::failure).orElse(null) instanceof WorkerException;
       require(
-          !hasStopped || instance.hasReachedLostPosition || instance.isDeleted,
+          !hasStopped || instance.hasReachedLostPosition() || instance.isDeleted,
           instance.name
               + " has stopped without a reason: "
               + instance.worker.query(WorkerCore::failure));

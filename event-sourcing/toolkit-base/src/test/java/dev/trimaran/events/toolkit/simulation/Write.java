@@ -4,7 +4,7 @@ package dev.trimaran.events.toolkit.simulation;
  * How an instance came to write an event.
  *
  * @param isStale whether the instance had seen an event that the log had lost, and had not verified
- *     its position since. A log with a guard has no such writes
+ *     its position since. With a guard, only a checkpoint that has passed a lost position is stale
  * @param isLate whether the event is a step, and another instance had taken the lease. That is
  *     possible only if one of the two runs release 0.7.0
  */

@@ -27,6 +27,7 @@ final class Renewals {
   private @Nullable Checkpoint saved;
   private List<Activity> savedHung = List.of();
   private boolean isFlushing;
+  private boolean awaitsReload;
 
   Renewals(Step step, Tenure tenure, long claimSentMs) {
     this.step = step;
@@ -75,6 +76,19 @@ final class Renewals {
     }
     int intervals = 1 + tenure.backlogs.all().size() / BACKLOGS_PER_INTERVAL;
     return !isSaved() && (isFlushing || isSaveRequired() || ageMs >= intervals * SAVE_INTERVAL_MS);
+  }
+
+  /** Records that a task has ended the tenure, and whether that task concerned the lease. */
+  void rejected(boolean isLeaseTask) {
+    awaitsReload = !isLeaseTask && !step.settings.isTransactional();
+  }
+
+  /**
+   * A call can invalidate the progress in memory, for example when it finds its event erased. The
+   * holder then saves no checkpoint, but keeps the lease until its other calls have returned.
+   */
+  boolean isDueBeforeReload() {
+    return awaitsReload && step.nowMs - sentMs >= step.settings.renewalMs();
   }
 
   Task.Save begin(List<Activity> hung, LeaseAction.Write action) {

@@ -159,6 +159,8 @@ public final class WorkerCore {
       if (step.nowMs < draining.untilMs()) {
         if (draining.action() instanceof LeaseAction.Write) {
           maintainLease(held);
+        } else if (lease.isReady() && fatal == null && held.renewals().isDueBeforeReload()) {
+          lease.start(new Task.Save(null, hung, new LeaseAction.Keep()));
         }
         return;
       }
@@ -329,6 +331,7 @@ public final class WorkerCore {
     lane.recovered();
     if (result instanceof Result.Rejected) {
       lane.finish();
+      held.renewals().rejected(lane.equals(lease));
       drain(new LeaseAction.Abandon());
       return;
     }
