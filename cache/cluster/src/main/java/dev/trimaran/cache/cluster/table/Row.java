@@ -31,6 +31,14 @@ public record Row(long version, int epoch, Member primary, List<Member> inSync) 
     return inSync.size() - quorum(inSync) + 1;
   }
 
+  /**
+   * Returns whether the in-sync replica set has ever gained a replica. Only {@link #withSet} adds
+   * one, and it increases the version without the epoch.
+   */
+  public boolean wasEverReplicated() {
+    return version > epoch;
+  }
+
   /** Returns the next row, with another in-sync replica set in the same epoch. */
   public Row withSet(List<Member> set) {
     return new Row(version + 1, epoch, primary, set);

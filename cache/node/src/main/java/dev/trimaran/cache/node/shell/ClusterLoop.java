@@ -120,7 +120,7 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
     ClusterNode.EngineFactory engine =
         (versions, journal) -> factory.create(shared, versions, journal);
     node = new ClusterNode(setup.node(), this, context.process().randomness(), engine);
-    damage = new DamageCheck(node.peers(), setup.node().facts().voter());
+    damage = new DamageCheck(node.peers(), setup.node().facts());
   }
 
   /** Returns the state machine that this class runs. */

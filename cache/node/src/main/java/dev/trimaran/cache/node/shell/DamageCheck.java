@@ -2,6 +2,7 @@ package dev.trimaran.cache.node.shell;
 
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.cache.cluster.link.Peers;
+import dev.trimaran.cache.cluster.table.NodeFacts;
 import dev.trimaran.cache.node.persistence.DamagedFiles;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
@@ -11,8 +12,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decides what a starting cluster node does with damaged files. With a replication factor of 1, no
- * node could replace the files, so the damage must stop the start. The node's own setting may be
- * outdated, so the node waits for the ownership table before it moves any file.
+ * node could replace the files, so the damage must stop the start. The same holds for a shard that
+ * has not received its second replica yet. The node's own setting may be outdated, so the node
+ * waits for the ownership table before it moves any file.
  */
 final class DamageCheck {
 
@@ -22,15 +24,15 @@ final class DamageCheck {
   private static final int WAIT_TIMEOUTS = 120;
 
   private final Peers peers;
-  private final boolean isVoter;
+  private final NodeFacts self;
   private final CompletableFuture<Void> decided = new CompletableFuture<>();
   private @Nullable DamagedFiles files;
   private @Nullable String damage;
   private long foundMs;
 
-  DamageCheck(Peers peers, boolean isVoter) {
+  DamageCheck(Peers peers, NodeFacts self) {
     this.peers = peers;
-    this.isVoter = isVoter;
+    this.self = self;
   }
 
   void use(@Nullable Disk disk) {
@@ -59,7 +61,13 @@ final class DamageCheck {
 
   /** A voter replays old versions of the table until it has joined. */
   private boolean hasCurrentTable() {
-    return isVoter ? peers.hasJoined() : peers.table().id() != 0;
+    return self.voter() ? peers.hasJoined() : peers.table().id() != 0;
+  }
+
+  private boolean mayBeReplaced() {
+    return peers.table().shape().copies() > 1
+        && peers.table().rows().stream()
+            .allMatch(row -> row.wasEverReplicated() || !row.primary().node().equals(self.name()));
   }
 
   /**
@@ -75,7 +83,7 @@ final class DamageCheck {
               + ". This node cannot repair itself without a majority of the voters, and has changed"
               + " no file; start the other nodes, and then this node");
     }
-    if (damage != null && peers.table().shape().copies() > 1) {
+    if (damage != null && mayBeReplaced()) {
       files.moveAside(damage);
     }
     damage = null;
