@@ -106,5 +106,7 @@ class CacheClusterIT {
         .contains("0 under-replicated, 0 moving; replication factor 3");
     assertThat(cluster.run("status")).contains("replication factor 3").containsPattern("256 +n2\n");
     assertServesAllKeys(2);
+    assertThat(cluster.attempt("ring remove n2 --no-wait").err())
+        .contains("warning: with fewer cache nodes (2) than the replication factor (3)");
   }
 }

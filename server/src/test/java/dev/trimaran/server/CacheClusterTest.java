@@ -2,9 +2,12 @@ package dev.trimaran.server;
 
 import static dev.trimaran.server.InProcessCluster.join;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.cache.node.cluster.RefusedByClusterException;
 import dev.trimaran.chaos.process.cluster.Port;
+import dev.trimaran.raft.client.members.MembersGrpc;
+import dev.trimaran.raft.client.members.RemoveMemberRequest;
 import dev.trimaran.testsupport.Await;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -19,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.util.SafeEncoder;
 
 /** In-process servers that form a cache cluster and replicate its ownership table with Raft. */
 class CacheClusterTest {
@@ -85,6 +89,27 @@ class CacheClusterTest {
         .contains("trimaran_cache_ring_nodes 3", "trimaran_cache_ring_takeovers_total ");
     cluster.stop(1);
     assertHolds(3, "old");
+  }
+
+  @Test
+  @Tag("slow")
+  void onlyAMemberThatIsDownCanBeRemovedBelowTheMinimumOfReplicas() {
+    cluster.startAll("--roles=kv,cache", WHOLE, "--cache-copies=3", "--cache-min-copies=3");
+    try (Jedis client = client(1)) {
+      // The nodes record their minimum in the table just after they have joined.
+      Await.asserted(() -> assertThat(plannedWarning(client)).contains("writes are rejected"));
+    }
+    var members = MembersGrpc.newBlockingStub(cluster.channel(1, Port.CLIENT));
+    var request = RemoveMemberRequest.newBuilder().setMember("n3").build();
+    assertThatThrownBy(() -> members.remove(request))
+        .hasMessageContainingAll("FAILED_PRECONDITION", "(2) than --cache-min-copies (3)");
+    cluster.stop(3);
+    assertThat(members.remove(request).getWarning()).contains("writes are rejected");
+  }
+
+  private static String plannedWarning(Jedis client) {
+    Object plan = client.sendCommand(() -> new byte[] {'R', 'I', 'N', 'G'}, "PLAN", "REMOVE", "n3");
+    return SafeEncoder.encodeObject(plan).toString();
   }
 
   @Test

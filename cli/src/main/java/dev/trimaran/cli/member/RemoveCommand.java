@@ -24,7 +24,8 @@ import picocli.CommandLine.Parameters;
     description = {
       "Removes members from the cluster.",
       "A running member hands over its leadership and its cache data, and then exits. The removal"
-          + " is rejected if the remaining voters would not have a running majority."
+          + " is rejected if the remaining voters would not have a running majority, or if the"
+          + " member is running and fewer cache nodes than --cache-min-copies would remain."
     },
     footer = {"", "Examples:", "  trimaran member remove n2", "  trimaran member remove n2 --lost"})
 final class RemoveCommand extends ChangeCommand {
@@ -56,6 +57,9 @@ final class RemoveCommand extends ChangeCommand {
     var request =
         RemoveMemberRequest.newBuilder().setMember(String.join(",", names)).setLost(lost).build();
     MemberChange change = client.change(stub -> stub.remove(request));
+    if (!change.getWarning().isEmpty()) {
+      output().note("warning: " + change.getWarning());
+    }
     if (members.isEmpty()) {
       members.add(change.getMember()); // The first list was stale.
     }

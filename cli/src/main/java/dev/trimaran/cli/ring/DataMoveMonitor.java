@@ -68,13 +68,13 @@ final class DataMoveMonitor {
     return last;
   }
 
-  /** Waits until every shard has as many in-sync replicas as the replication factor requires. */
+  /** Waits until every shard has as many in-sync replicas as the factor and the nodes allow. */
   void awaitFactor(int factor) throws InterruptedException {
     await(
         () -> {},
         ring ->
             ring.health().replicationFactor() == factor
-                && ring.health().degraded() == 0
+                && (ring.health().degraded() == 0 || plannedNodes(ring) < factor)
                 && isSettled(ring));
   }
 
@@ -152,6 +152,10 @@ final class DataMoveMonitor {
     return (isAnyNodeDown || ring.health().moving() == 0)
         && connection.connect().ring(List.of("PLAN")).parts("nodes").stream()
             .allMatch(node -> node.number("would_hold") == planned(ring, node.text("name")));
+  }
+
+  private static long plannedNodes(RingState ring) {
+    return ring.nodes().stream().filter(node -> node.number("planned") > 0).count();
   }
 
   private static long planned(RingState ring, String node) {

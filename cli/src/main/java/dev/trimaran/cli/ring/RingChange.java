@@ -154,7 +154,8 @@ abstract sealed class RingChange extends ConsoleCommand {
         "Removes a node from the cache cluster after moving its data.",
         "Waits until the data has moved to the other nodes. The node then exits, unless it is a"
             + " voter. A voter is a member of the Raft group that records which nodes store which"
-            + " keys. To remove a voter from the cluster, use 'trimaran member remove'."
+            + " keys. To remove a voter from the cluster, use 'trimaran member remove'. A running"
+            + " node is not removed if fewer nodes than --cache-min-copies would remain."
       },
       footer = {"", "Example:", "  trimaran ring remove n4"})
   static final class Remove extends RingChange {
@@ -172,7 +173,11 @@ abstract sealed class RingChange extends ConsoleCommand {
     public void run() throws IOException, InterruptedException {
       RingState before = RingState.fetch(connection);
       boolean isVoter = before.node(name).filter(node -> node.number("voter") == 1).isPresent();
+      String warning = connection.connect().ring(List.of("PLAN", "REMOVE", name)).text("warning");
       connection.connect().ring(lost ? List.of("REMOVE", name, "LOST") : List.of("REMOVE", name));
+      if (!warning.isEmpty()) {
+        output().note("warning: " + warning);
+      }
       Optional<LocalRing> local = local();
       if (local.isPresent()) {
         local.get().setLeaving(name, true);

@@ -53,6 +53,7 @@ final class RaftTable implements TableGroup, AutoCloseable {
     raft.onRoleChange(view -> roleChanged());
     roleChanged();
     members.onChange(unused -> proposeDeparture());
+    host.memberService().useCacheTable(() -> table);
   }
 
   private void onTableApplied(OwnershipTable next) {

@@ -3,6 +3,8 @@ package dev.trimaran.server.member;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.cache.cluster.table.NodeCount;
+import dev.trimaran.cache.cluster.table.OwnershipTable;
 import dev.trimaran.raft.client.members.AddMemberRequest;
 import dev.trimaran.raft.client.members.ListMembersRequest;
 import dev.trimaran.raft.client.members.MemberChange;
@@ -34,6 +36,7 @@ import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +53,8 @@ public final class MemberService extends MembersGrpc.MembersImplBase {
 
   /** Declares the named node's cache data lost. Null if this node is not in a cache cluster. */
   private volatile @Nullable Function<String, CompletableFuture<Void>> declareLost;
+
+  private volatile Supplier<OwnershipTable> cacheTable = () -> OwnershipTable.EMPTY;
 
   public MemberService(Membership membership, MemberListings listings, MemberAccess access) {
     this.membership = membership;
@@ -69,6 +74,11 @@ public final class MemberService extends MembersGrpc.MembersImplBase {
   /** Connects the service to the cache cluster, for requests that set {@code lost}. */
   public void onLost(Function<String, CompletableFuture<Void>> action) {
     declareLost = action;
+  }
+
+  /** Connects the service to the cache's table, which says how many nodes the cache needs. */
+  public void useCacheTable(Supplier<OwnershipTable> table) {
+    cacheTable = table;
   }
 
   /** Connects the service to the key-value store, in which members publish their client URLs. */
@@ -140,8 +150,46 @@ public final class MemberService extends MembersGrpc.MembersImplBase {
           return losing(
               request.getLost() ? cacheOwners(list, members) : List.of(),
               () ->
-                  recorded(membership.remove(ids), areLeaving)
+                  requireCacheMinimum(list, request.getLost() ? List.of() : members)
+                      .thenCompose(unused -> recorded(membership.remove(ids), areLeaving))
                       .thenApply(unused -> members.getFirst().id()));
+        },
+        change ->
+            change.toBuilder()
+                .setWarning(cacheNodesWithout(membership.list(), List.of()).warning())
+                .build());
+  }
+
+  /** Counts the cache nodes, except these members and those that the list shows as leaving. */
+  private NodeCount cacheNodesWithout(MemberList list, List<ClusterMember> members) {
+    List<ClusterMember> leaving =
+        list.members().stream().filter(each -> !each.isActive() || members.contains(each)).toList();
+    return NodeCount.without(
+        cacheTable.get(),
+        cacheOwners(list, leaving).stream().map(ClusterMember::name).collect(Collectors.toSet()));
+  }
+
+  /**
+   * Rejects a removal that would make the cache reject writes. A member that is down can always be
+   * removed, because it acknowledges no writes anyway.
+   */
+  private CompletableFuture<Void> requireCacheMinimum(
+      MemberList list, List<ClusterMember> members) {
+    NodeCount remaining = cacheNodesWithout(list, members);
+    if (members.isEmpty() || !remaining.isBelowMinimum()) {
+      return completedFuture(null);
+    }
+    int before = cacheNodesWithout(list, List.of()).nodes();
+    return membership
+        .status()
+        .thenAccept(statuses -> {
+          for (ClusterMember member : members) {
+            if (cacheNodesWithout(list, List.of(member)).nodes() < before
+                && statuses.stream()
+                    .anyMatch(each -> each.reachable() && each.member().id().equals(member.id()))) {
+              throw new MembershipException(Reason.NO_QUORUM, remaining.rejection(member.label()));
+            }
+          }
         });
   }
 
@@ -282,13 +330,21 @@ public final class MemberService extends MembersGrpc.MembersImplBase {
   private void change(
       StreamObserver<MemberChange> observer,
       Function<MemberList, CompletableFuture<NodeId>> request) {
+    change(observer, request, UnaryOperator.identity());
+  }
+
+  private void change(
+      StreamObserver<MemberChange> observer,
+      Function<MemberList, CompletableFuture<NodeId>> request,
+      UnaryOperator<MemberChange> completeReply) {
     Executor asCaller = Context.current().fixedContextExecutor(Runnable::run);
     reply(
         observer,
         ListReads.beforeChange(membership)
             .thenComposeAsync(list -> MemberAccess.confirm().thenApply(unused -> list), asCaller)
             .thenCompose(request)
-            .thenApply(listings::afterChange));
+            .thenApply(listings::afterChange)
+            .thenApply(completeReply));
   }
 
   private static <R> void reply(StreamObserver<R> observer, CompletableFuture<R> outcome) {

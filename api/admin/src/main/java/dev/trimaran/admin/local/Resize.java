@@ -16,6 +16,7 @@ import dev.trimaran.client.failure.TrimaranException.Denied;
 import dev.trimaran.client.local.LocalCredentials;
 import dev.trimaran.raft.client.members.AddMemberRequest;
 import dev.trimaran.raft.client.members.ClusterMember;
+import dev.trimaran.raft.client.members.MemberChange;
 import dev.trimaran.raft.client.members.MemberListing;
 import dev.trimaran.raft.client.members.MemberState;
 import dev.trimaran.raft.client.members.RemoveMemberRequest;
@@ -124,7 +125,11 @@ final class Resize {
     }
     if (listed.getState() != MemberState.LEAVING) {
       var request = RemoveMemberRequest.newBuilder().setMember(member.name()).build();
-      listing = client.change(stub -> stub.remove(request)).getListing();
+      MemberChange change = client.change(stub -> stub.remove(request));
+      if (!change.getWarning().isEmpty()) {
+        progress.note("warning: " + change.getWarning());
+      }
+      listing = change.getListing();
     }
     new ChangeMonitor(client, progress, options.timeout()).awaitRemoval(listing, listed.getId());
     local.removed(listed);

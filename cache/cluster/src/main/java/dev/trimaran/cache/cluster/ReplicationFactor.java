@@ -10,6 +10,8 @@ import dev.trimaran.cache.cluster.table.TableCommand;
 import dev.trimaran.cache.core.model.CommandException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * Decides whether the replication factor may change. The change itself is only a new plan, towards
@@ -21,8 +23,8 @@ import java.util.Locale;
  *   <li>The factor must be at least every node's {@code min-copies}, or that node would reject all
  *       writes.
  *   <li>Each replica of a shard needs a node of its own.
- *   <li>A node that gains replicas must have memory for them. It would otherwise accept them and
- *       evict keys, because the plan assigns the replicas to it.
+ *   <li>A node that gains replicas must have memory for them, or the change could never finish.
+ *       Shards are measured, because keys with a few hash tags make their sizes very unequal.
  * </ol>
  */
 final class ReplicationFactor {
@@ -36,8 +38,10 @@ final class ReplicationFactor {
   private final RingView view;
   private final OwnershipTable table;
   private final int factor;
+  private final Map<Integer, Long> measuredBytes;
 
-  ReplicationFactor(RingView view, int factor) {
+  ReplicationFactor(RingView view, int factor, Map<Integer, Long> measuredBytes) {
+    this.measuredBytes = measuredBytes;
     this.view = view;
     this.factor = factor;
     table = view.table();
@@ -81,7 +85,7 @@ final class ReplicationFactor {
     }
   }
 
-  /** Rule 4. Only the sizes of whole nodes are known, so all shards count as equally large. */
+  /** Rule 4. */
   private void requireMemory(RingNode node, List<List<String>> plan) {
     long planned = RingCommands.plannedReplicas(plan, node.name());
     if (planned <= RingCommands.plannedReplicas(table.plan().value(), node.name())) {
@@ -94,9 +98,11 @@ final class ReplicationFactor {
               + node.name()
               + " would receive replicas, but has not reported its memory; start or remove it");
     }
-    long shardBytes = shardBytes();
-    long gained = planned - view.inSyncShards(node);
-    long bytes = Math.max(planned * shardBytes, metrics.bytes() + gained * shardBytes);
+    long bytes =
+        IntStream.range(0, plan.size())
+            .filter(vnode -> plan.get(vnode).contains(node.name()))
+            .mapToLong(this::shardBytes)
+            .sum();
     if (bytes > MAX_USAGE * metrics.maxBytes() && !mirrorsPrimary(metrics)) {
       throw new CommandException(
           String.format(
@@ -110,21 +116,11 @@ final class ReplicationFactor {
     }
   }
 
-  /** Other nodes' reports are some seconds old, so this node's own shards may show more. */
-  private long shardBytes() {
-    long bytes = 0;
-    long replicas = 0;
-    long own = 0;
-    for (RingNode node : table.nodes().values()) {
-      long held = view.inSyncShards(node);
-      if (held > 0) {
-        long used = view.metrics(node).bytes();
-        bytes += used;
-        replicas += held;
-        own = node.member().equals(view.self()) ? used / held : own;
-      }
-    }
-    return Math.max(own, bytes / Math.max(1, replicas));
+  /** If no replica of a shard was measured, the shards of its primary count as equally large. */
+  private long shardBytes(int vnode) {
+    RingNode primary = table.running(table.row(vnode).primary());
+    long average = primary == null ? 0 : view.metrics(primary).bytes() / view.inSyncShards(primary);
+    return measuredBytes.getOrDefault(vnode, average);
   }
 
   /** In an unsharded cluster, a node that is as large as the primary always has room. */

@@ -6,6 +6,7 @@ import dev.trimaran.cache.cluster.gossip.Gossip;
 import dev.trimaran.cache.cluster.table.Allocator;
 import dev.trimaran.cache.cluster.table.FailoverRecords;
 import dev.trimaran.cache.cluster.table.Member;
+import dev.trimaran.cache.cluster.table.NodeCount;
 import dev.trimaran.cache.cluster.table.NodeFacts;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
 import dev.trimaran.cache.cluster.table.RingNode;
@@ -255,7 +256,15 @@ final class RingCommands {
     }
     write(
         call.reply(),
-        map("copies", after.stream().mapToLong(List::size).sum(), "moved", moved, "nodes", nodes));
+        map(
+            "copies",
+            after.stream().mapToLong(List::size).sum(),
+            "moved",
+            moved,
+            "nodes",
+            nodes,
+            "warning",
+            NodeCount.of(table, proposal.nodes(), proposal.factor()).warning()));
   }
 
   /** The nodes that would store data after a change, and the replication factor. */
@@ -301,8 +310,12 @@ final class RingCommands {
   private static void setFactor(Call call, RingView view) {
     int factor = factor(call.integer(2));
     if (factor != view.table().shape().copies()) {
-      TableCommand command = new ReplicationFactor(view, factor).command();
-      view.edits().await(command, table -> table.shape().copies() == factor);
+      boolean isRaise = factor > view.table().shape().copies();
+      view.edits()
+          .awaitWithSizes(
+              node -> isRaise && view.metrics(node).measuresShards(),
+              sizes -> new ReplicationFactor(view, factor, sizes).command(),
+              table -> table.shape().copies() == factor);
     }
     call.reply().ok();
   }
@@ -350,6 +363,10 @@ final class RingCommands {
           "ERR "
               + node.name()
               + " is alive; remove it without LOST to move its data to the other nodes");
+    }
+    NodeCount remaining = NodeCount.without(view.table(), Set.of(node.name()));
+    if (node.hasShare() && view.health(node) == Gossip.Health.ALIVE && remaining.isBelowMinimum()) {
+      throw new CommandException("ERR " + remaining.rejection(node.name()));
     }
     setState(
         call,

@@ -13,6 +13,7 @@ import dev.trimaran.cache.cluster.replication.ReplicationCounts;
 import dev.trimaran.cache.cluster.routing.TableEdits;
 import dev.trimaran.cache.cluster.table.Member;
 import dev.trimaran.cache.cluster.table.NextPlan;
+import dev.trimaran.cache.cluster.table.NodeCount;
 import dev.trimaran.cache.cluster.table.NodeFacts;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
 import dev.trimaran.cache.cluster.table.RingNode;
@@ -23,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,8 +40,9 @@ public final class RingView {
    * @param keys the number of keys for which the node is the primary
    * @param heldKeys the number of keys that it stores as primary or replica
    * @param maxBytes the usage at which it starts to evict keys, or 0 if it has not reported that
+   * @param measuresShards whether it answers a query for the sizes of its shards, as 0.7.0 does not
    */
-  record NodeMetrics(long keys, long heldKeys, long bytes, long maxBytes) {}
+  record NodeMetrics(long keys, long heldKeys, long bytes, long maxBytes, boolean measuresShards) {}
 
   /** How a table differs from its plan. The metrics need this at every heartbeat. */
   private record Deviations(long tableVersion, List<Integer> degraded, List<Integer> moving) {}
@@ -86,6 +89,7 @@ public final class RingView {
         .number(store.vnodes().count())
         .number(store.usedBytes())
         .number(store.vnodes().evictionThreshold())
+        .flag(true)
         .copy();
   }
 
@@ -96,8 +100,13 @@ public final class RingView {
         new WireReader(
             of.run() == self().run() || gossip == null ? encodedMetrics() : gossip.facts(of.run()));
     return in.hasMore()
-        ? new NodeMetrics(in.number(), in.number(), in.number(), in.hasMore() ? in.number() : 0)
-        : new NodeMetrics(0, 0, 0, 0);
+        ? new NodeMetrics(
+            in.number(),
+            in.number(),
+            in.number(),
+            in.hasMore() ? in.number() : 0,
+            in.hasMore() && in.flag())
+        : new NodeMetrics(0, 0, 0, 0, false);
   }
 
   /** Returns the number of in-sync replica sets that contain a node. */
@@ -190,14 +199,14 @@ public final class RingView {
             + String.join(" or ", voters));
   }
 
-  /** Returns the under-replicated virtual nodes. */
+  /** Returns the virtual nodes with fewer in-sync replicas than the replication factor. */
   public List<Integer> degraded() {
     return deviations().degraded();
   }
 
   private boolean isDegraded(int vnode) {
     return table().row(vnode).inSync().stream().filter(member -> peers.of(member) != null).count()
-        < Math.max(1, table().planned(vnode).size());
+        < table().shape().copies();
   }
 
   /** Returns the virtual nodes whose primary or in-sync replica set differs from the plan. */
@@ -323,8 +332,11 @@ public final class RingView {
     lines.put("ring_node", facts().name());
     numbers().forEach((field, value) -> lines.put(field, Long.toString(value)));
     lines.put("ring_unavailable", Notices.ranges(unavailable()));
+    String reasons = node.primaries().redundancy().underReplicationReasons();
+    String tooFew = NodeCount.without(table(), Set.of()).warning();
     lines.put(
-        "ring_under_replicated_reason", node.primaries().redundancy().underReplicationReasons());
+        "ring_under_replicated_reason",
+        reasons.isEmpty() || tooFew.isEmpty() ? reasons + tooFew : reasons + "; " + tooFew);
     lines.put("ring_waiting", String.join("; ", waits()));
     return lines;
   }

@@ -118,7 +118,6 @@ class CacheServers extends ServerSet {
     Map<String, Long> numbers = ring.numbers();
     boolean isReplicated =
         numbers.getOrDefault("ring_nodes_alive", 0L) == nodes.size()
-            && numbers.getOrDefault("ring_vnodes_degraded", 1L) == 0
             && numbers.getOrDefault("ring_vnodes_moving", 1L) == 0;
     return ring.obstacle().isEmpty() && (!isWhole || (isReplicated && isCurrent(server, ring)));
   }

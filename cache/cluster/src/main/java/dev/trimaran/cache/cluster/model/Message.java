@@ -103,7 +103,9 @@ public sealed interface Message {
     TOTALS,
     SCRIPT_KILL,
     FUNCTION_KILL,
-    FUNCTION_STATS
+    FUNCTION_STATS,
+    /** The size of each shard. Sent only to nodes that announce this topic in their gossip. */
+    SHARD_SIZES
   }
 
   /** Answers the {@link Query} with the same ID. */

@@ -31,6 +31,7 @@ public final class Redundancy {
   private final Peers peers;
   private final VNodeStore store;
   private final Notices notices;
+  private final ReplicaSizes sizes;
   private final Admissions admissions;
   private final ReplicaPlacement placement;
   private final ReplicaBudget budget;
@@ -50,7 +51,7 @@ public final class Redundancy {
     this.peers = peers;
     this.notices = notices;
     store = replicaStore.store;
-    ReplicaSizes sizes = new ReplicaSizes(store);
+    sizes = new ReplicaSizes(store);
     admissions = new Admissions(peers, store, sizes);
     placement = new ReplicaPlacement(peers, isDead, admissions);
     budget = new ReplicaBudget(peers, replicaStore, sizes, notices);
@@ -74,6 +75,11 @@ public final class Redundancy {
   /** Returns whether this node has declined a replica of the virtual node for lack of memory. */
   public boolean hasNoRoomFor(int vnode) {
     return budget.hasNoRoomFor(vnode);
+  }
+
+  /** Measures how much of this node's memory each virtual node occupies, in bytes. */
+  public long[] measureShards() {
+    return sizes.measure();
   }
 
   /** Answers a primary that wants to create replicas on this node. */
@@ -108,6 +114,7 @@ public final class Redundancy {
   void tableChanged() {
     isStarted = true;
     placement.tableChanged();
+    budget.tableChanged();
   }
 
   /**

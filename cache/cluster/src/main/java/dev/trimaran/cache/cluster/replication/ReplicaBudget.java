@@ -36,7 +36,8 @@ import java.util.stream.IntStream;
  *       stays below 90% of the limit. Otherwise it would displace keys.
  *   <li>A planned replica, or the replica of an unsharded cluster, is also accepted if this node
  *       has as much memory per virtual node as the primary. A cache normally runs at its limit, and
- *       a restarted node could otherwise never regain its share.
+ *       a restarted node could otherwise never regain its share. This does not apply to a planned
+ *       replica that a higher replication factor has added to the share of a sharded cluster.
  *   <li>A planned replica is also accepted if it adds almost nothing to what this node holds.
  *       Otherwise a full node could not rejoin an in-sync replica set after a short pause.
  *   <li>The last in-sync replica of a stopping node is always accepted. Evicting some keys costs
@@ -89,6 +90,9 @@ final class ReplicaBudget {
     private int releases;
     private long declinedUntilMs;
 
+    /** Whether a higher replication factor planned this replica, and it has not been in sync. */
+    private boolean isAdded;
+
     Entry(int vnode) {
       this.vnode = vnode;
     }
@@ -103,6 +107,9 @@ final class ReplicaBudget {
   private long releaseSentMs;
   private boolean hasDroppable;
 
+  /** The replication factor in the previous table. The first table never counts as a raise. */
+  private int factor = Integer.MAX_VALUE;
+
   ReplicaBudget(Peers peers, ReplicaStore replicaStore, ReplicaSizes sizes, Notices notices) {
     this.peers = peers;
     this.replicaStore = replicaStore;
@@ -115,6 +122,14 @@ final class ReplicaBudget {
   boolean hasNoRoomFor(int vnode) {
     Status status = entries.get(vnode).status;
     return status == Status.DECLINED || status == Status.RELEASING;
+  }
+
+  void tableChanged() {
+    boolean isRaised = peers.table().shape().copies() > factor;
+    factor = peers.table().shape().copies();
+    for (Entry entry : entries) {
+      entry.isAdded = (isRaised || entry.isAdded) && isPlanned(entry) && !isInSync(entry);
+    }
   }
 
   /** Answers the requests of a primary. A repeated request renews its reservation. */
@@ -150,7 +165,7 @@ final class ReplicaBudget {
     }
     // The primary's table may be newer than this node's, in which case the share is not known yet.
     boolean isPlanned = purpose == Purpose.PLANNED && isPlanned(entry);
-    if (hasEqualShare && (isPlanned || entries.size() == 1)) {
+    if (hasEqualShare && ((isPlanned && !entry.isAdded) || entries.size() == 1)) {
       return Status.REQUIRED;
     }
     long missing = missingBytes(entry);

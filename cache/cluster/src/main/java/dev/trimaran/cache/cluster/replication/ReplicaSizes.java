@@ -24,6 +24,9 @@ final class ReplicaSizes {
   /** A sample is reused for this long, unless the number of keys has doubled since. */
   private static final long MAX_SAMPLE_AGE_MS = 5000;
 
+  /** {@link #measure} reads every key of a node that has at most this many. */
+  private static final double MEASURED_KEYS = 500_000;
+
   private record Sample(long takenMs, long keys, double averageBytes) {}
 
   private final VNodeStore store;
@@ -59,6 +62,21 @@ final class ReplicaSizes {
       samples[vnode] = new Sample(outdatedMs, keys, averageBytes(vnode, SMALL_SAMPLE_KEYS));
     }
     return (long) (keys * samples[vnode].averageBytes());
+  }
+
+  /**
+   * Divides this node's memory usage among its virtual nodes, by new and larger samples. This takes
+   * too long for anything but an operator's request.
+   */
+  long[] measure() {
+    double fraction = Math.min(1, MEASURED_KEYS / Math.max(1, store.count()));
+    double[] sampled = new double[samples.length];
+    for (int vnode = 0; vnode < sampled.length; vnode++) {
+      long keys = store.count(vnode);
+      sampled[vnode] = keys * averageBytes(vnode, (int) Math.max(SAMPLE_KEYS, fraction * keys));
+    }
+    double scale = store.usedBytes() / Math.max(1, Arrays.stream(sampled).sum());
+    return Arrays.stream(sampled).mapToLong(bytes -> (long) (scale * bytes)).toArray();
   }
 
   private double averageBytes(int vnode, int minKeys) {

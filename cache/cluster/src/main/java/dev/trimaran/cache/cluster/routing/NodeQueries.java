@@ -7,6 +7,7 @@ import dev.trimaran.cache.cluster.model.FrameHeader;
 import dev.trimaran.cache.cluster.model.FrameKind;
 import dev.trimaran.cache.cluster.model.Message;
 import dev.trimaran.cache.cluster.model.MessageCodec;
+import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.model.WireReader;
 import dev.trimaran.cache.cluster.table.NodeFacts;
 import dev.trimaran.cache.core.commands.spec.CommandSpec;
@@ -118,6 +119,32 @@ public final class NodeQueries {
     return ask(topic, resp3, peers.all().stream().filter(NodeQueries::isSupportedBy).toList());
   }
 
+  Poll askForShardSizes(List<Peer> asked) {
+    return ask(Message.Topic.SHARD_SIZES, false, asked);
+  }
+
+  /** Returns the size of each shard in bytes, if one of its in-sync replicas has reported it. */
+  static Map<Integer, Long> shardSizes(Poll poll) {
+    Map<Integer, Long> sizes = new HashMap<>();
+    for (byte[] answer : poll.answers) {
+      for (WireReader in = new WireReader(answer); in.hasMore(); ) {
+        sizes.merge(in.small(), in.number(), Math::max);
+      }
+    }
+    return sizes;
+  }
+
+  private byte[] encodeShardSizes() {
+    long[] sizes = router.primaries.redundancy().measureShards();
+    Wire out = new Wire();
+    for (int vnode = 0; vnode < sizes.length; vnode++) {
+      if (peers.isInSync(vnode)) {
+        out.number(vnode).number(sizes[vnode]);
+      }
+    }
+    return out.copy();
+  }
+
   private Poll ask(Message.Topic topic, boolean resp3, List<Peer> asked) {
     Poll poll = new Poll(new Message.Query(++lastId, topic, resp3), asked);
     polls.put(lastId, poll);
@@ -205,6 +232,7 @@ public final class NodeQueries {
           case SCRIPT_KILL -> run(query, Arguments.of("SCRIPT", "KILL"));
           case FUNCTION_KILL -> run(query, Arguments.of("FUNCTION", "KILL"));
           case FUNCTION_STATS -> run(query, Arguments.of("FUNCTION", "STATS"));
+          case SHARD_SIZES -> encodeShardSizes();
         };
     return new Message.Answer(query.id(), payload);
   }

@@ -119,7 +119,7 @@ public final class Router implements Link.Listener {
     downSinceMs = new long[slots.vnodes()];
     downSeenMs = new long[slots.vnodes()];
     conditions = new ReplyConditions(peers, primaries, store);
-    edits = new TableEdits(peers, context.table());
+    edits = new TableEdits(this, context.table());
     settings = new ClusterSettings(this, context.notices());
     positions = new StreamPositions(peers, store);
     scripts = new ScriptExchange(routed.scripts());

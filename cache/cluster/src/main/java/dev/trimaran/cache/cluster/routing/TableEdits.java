@@ -1,8 +1,14 @@
 package dev.trimaran.cache.cluster.routing;
 
+import dev.trimaran.cache.cluster.link.Peer;
 import dev.trimaran.cache.cluster.link.Peers;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
+import dev.trimaran.cache.cluster.table.RingNode;
 import dev.trimaran.cache.cluster.table.TableCommand;
+import dev.trimaran.cache.core.model.CommandException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -19,18 +25,56 @@ public final class TableEdits {
   /** The definition that names the node whose data the cluster started with. */
   public static final String ORIGIN = "origin";
 
+  private final Router router;
   private final Peers peers;
   private final Consumer<TableCommand> proposals;
   private PendingRequest.@Nullable Condition ofRunningCommand;
 
-  TableEdits(Peers peers, Consumer<TableCommand> proposals) {
-    this.peers = peers;
+  TableEdits(Router router, Consumer<TableCommand> proposals) {
+    this.router = router;
+    peers = router.peers;
     this.proposals = proposals;
   }
 
   /** Proposes a table command, and delays the reply to the running command until it is done. */
   public void await(TableCommand command, Predicate<OwnershipTable> isDone) {
     ofRunningCommand = new Edit(unused -> command, isDone, () -> null, () -> {});
+  }
+
+  /**
+   * Like {@link #await}, but first asks some nodes for the sizes of their shards.
+   *
+   * @param command gets the reported bytes by shard, and may throw the error to reply with
+   */
+  public void awaitWithSizes(
+      Predicate<RingNode> isAsked,
+      Function<Map<Integer, Long>, TableCommand> command,
+      Predicate<OwnershipTable> isDone) {
+    List<Peer> asked =
+        peers.table().nodes().values().stream()
+            .filter(isAsked)
+            .map(node -> peers.of(node.member()))
+            .filter(Objects::nonNull)
+            .toList();
+    NodeQueries.Poll poll = router.queries().askForShardSizes(asked);
+    ofRunningCommand =
+        new PendingRequest.Condition() {
+          private @Nullable Edit edit;
+
+          @Override
+          public boolean isMet(PendingRequest request) {
+            if (edit == null && poll.isComplete()) {
+              try {
+                TableCommand change = command.apply(NodeQueries.shardSizes(poll));
+                edit = new Edit(unused -> change, isDone, () -> null, () -> {});
+              } catch (CommandException e) {
+                request.fail(e);
+                return true;
+              }
+            }
+            return edit != null && edit.isMet(request);
+          }
+        };
   }
 
   /** Returns what the reply to the command that has just run must wait for, if anything. */

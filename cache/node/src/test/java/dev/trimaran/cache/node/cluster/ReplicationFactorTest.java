@@ -2,8 +2,13 @@ package dev.trimaran.cache.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.cache.cluster.table.Allocator;
 import dev.trimaran.cache.cluster.table.Member;
+import dev.trimaran.cache.cluster.table.OwnershipTable;
+import dev.trimaran.cache.cluster.table.RingNode;
 import dev.trimaran.cache.cluster.table.RingRules;
+import dev.trimaran.cache.cluster.table.TableCodec;
+import dev.trimaran.cache.cluster.table.TableCommand;
 import dev.trimaran.cache.node.cluster.SimulatedCluster.Shape;
 import dev.trimaran.simulation.DiskFaults;
 import dev.trimaran.simulation.SeedRunner;
@@ -120,6 +125,94 @@ final class ReplicationFactorTest {
     assertThat(cluster.ask(cluster.connect("n1"), "DBSIZE")).isEqualTo("480");
   }
 
+  private static List<List<String>> planForTwo(OwnershipTable table) {
+    var nodes = table.nodes().values().stream().map(RingNode::facts).toList();
+    return Allocator.plan(table.plan().value(), nodes, 2);
+  }
+
+  /**
+   * Returns a cluster with a factor of 1, in which each node has one large shard. At a factor of 2,
+   * two of these shards would fit on a node, but the plan puts all three on n3.
+   */
+  private static SimulatedCluster withThreeLargeShards() {
+    Shape shape = new Shape(16, 1, false, 0, RingRules.DEFAULT).withMemory(8 << 20, "allkeys-lru");
+    SimulatedCluster cluster = new Scenario(shape).cluster;
+    List<List<String>> plan = planForTwo(cluster.table.now);
+    for (String node : List.of("n1", "n2", "n3")) {
+      String tag =
+          IntStream.range(0, 1000)
+              .mapToObj(number -> "{" + number + "}")
+              .filter(key -> cluster.row(key).primary().node().equals(node))
+              .filter(key -> plan.get(cluster.vnode(key)).contains("n3"))
+              .findFirst()
+              .orElseThrow();
+      SimulatedClient client = cluster.connect(node);
+      for (int key = 0; key < 350; key++) {
+        cluster.ask(client, "SETRANGE " + tag + key + " 8000 v");
+      }
+    }
+    return cluster;
+  }
+
+  @Test
+  void judgesMemoryByTheSizeOfEachShard() {
+    SimulatedCluster cluster = withThreeLargeShards();
+    assertThat(change(cluster, 2)).contains("n3 would store about");
+    cluster.ask(cluster.connect("n1"), "CONFIG SET maxmemory 12mb");
+    assertThat(change(cluster, 2)).isEqualTo("OK");
+    assertReplicas(cluster, 2);
+    assertThat(cluster.ask(cluster.connect("n1"), "DBSIZE")).isEqualTo("1050");
+  }
+
+  /** Release 0.7.0 accepts this change, and data can also grow after the check. */
+  @Test
+  void aRaiseThatDoesNotFitLeavesShardsUnderReplicatedAndEvictsNothing() {
+    SimulatedCluster cluster = withThreeLargeShards();
+    OwnershipTable table = cluster.table.now;
+    var plan = new TableCommand.SetPlan(table.plan().number(), planForTwo(table));
+    cluster.table.propose(
+        "n1", TableCodec.encode(new TableCommand.SetReplicationFactor(2, table.lastRun(), plan)));
+    cluster.simulation.run(Duration.ofSeconds(20));
+    assertThat(cluster.ask(cluster.connect("n1"), "DBSIZE")).isEqualTo("1050");
+    assertThat(cluster.warnings()).anyMatch(line -> line.contains("not enough memory on n3"));
+    cluster.ask(cluster.connect("n1"), "CONFIG SET maxmemory 12mb");
+    assertReplicas(cluster, 2);
+  }
+
+  private static SimulatedCluster withFactorThree(int minimum) {
+    return new Scenario(
+            new Shape(1, 3, false, 0, new RingRules(minimum, 1000, 1 << 20, 4096, Set.of())))
+        .cluster;
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"RING REMOVE n3", "RING REMOVE n3 LOST"})
+  void onlyANodeThatIsDownCanBeRemovedBelowTheMinimum(String removal) {
+    SimulatedCluster cluster = withFactorThree(3);
+    cluster.simulation.run(Duration.ofSeconds(2));
+    SimulatedClient client = cluster.connect("n1");
+    assertThat(cluster.ask(client, "RING REMOVE n3")).contains("(2) than --cache-min-copies (3)");
+    assertThat(cluster.ask(client, "SET k v")).isEqualTo("OK");
+    cluster.kill("n3");
+    cluster.simulation.run(Duration.ofSeconds(10));
+    assertThat(cluster.ask(client, removal)).isEqualTo("OK");
+    assertThat(cluster.ask(client, "INFO ring")).contains("writes are rejected; add a node");
+  }
+
+  @Test
+  void aRemovalBelowTheFactorIsReportedAsUnderReplication() {
+    SimulatedCluster cluster = withFactorThree(2);
+    SimulatedClient client = cluster.connect("n1");
+    String remedy = "trimaran ring replication-factor 2";
+    assertThat(cluster.ask(client, "RING REMOVE n3")).isEqualTo("OK");
+    assertReplicas(cluster, 2);
+    assertThat(cluster.ask(client, "INFO ring")).contains("ring_vnodes_degraded:1", remedy);
+    assertThat(change(cluster, 2)).isEqualTo("OK");
+    assertThat(cluster.ask(client, "INFO ring"))
+        .contains("ring_vnodes_degraded:0")
+        .doesNotContain(remedy);
+  }
+
   @Test
   void aNodeIsNotReadyWhileItsMinimumExceedsTheStoredFactor() {
     SimulatedCluster cluster = new Scenario(1).cluster;
@@ -143,21 +236,40 @@ final class ReplicationFactorTest {
     assertReplicas(cluster, stored);
     fill(cluster, 10, 100);
     String primary = scenario.primary("k0");
-    cluster.kill(primary);
-    cluster.expectsDamage = true;
-    cluster.allowsDiskFailures = true;
-    DiskFaults disk = cluster.disk(primary);
-    String log = disk.paths().stream().filter(name -> name.endsWith(".log")).toList().getLast();
-    disk.flipBit(log, disk.size(log) / 2, 0);
-    var files = List.copyOf(disk.paths());
-    cluster.start(primary, 0);
-    scenario.run(10_000);
+    List<String> files = restartWithDamagedLog(cluster, primary);
     if (stored == 1) {
       assertThat(cluster.warnings()).anyMatch(line -> line.contains("the cache is stopping"));
-      assertThat(disk.paths()).containsExactlyElementsOf(files);
+      assertThat(cluster.disk(primary).paths()).containsExactlyElementsOf(files);
     } else {
       assertReplicas(cluster, 2);
       assertThat(scenario.ask(scenario.at(primary), "STRLEN k0")).isEqualTo("101");
     }
+  }
+
+  @Test
+  void damagedFilesStayInPlaceUntilARaiseHasCreatedASecondReplica() {
+    var scenario = new Scenario(new Shape(1, 1, true, 0, SLOW_MOVES));
+    SimulatedCluster cluster = scenario.cluster;
+    fill(cluster, 100, 1000);
+    assertThat(change(cluster, 2)).isEqualTo("OK");
+    assertThat(cluster.row("k0").inSync()).hasSize(1);
+    String primary = scenario.primary("k0");
+    List<String> files = restartWithDamagedLog(cluster, primary);
+    assertThat(cluster.disk(primary).paths()).containsExactlyElementsOf(files);
+    assertThat(cluster.warnings()).anyMatch(line -> line.contains("the cache is stopping"));
+  }
+
+  /** Returns the files that the node had before it started. */
+  private static List<String> restartWithDamagedLog(SimulatedCluster cluster, String node) {
+    cluster.kill(node);
+    cluster.expectsDamage = true;
+    cluster.allowsDiskFailures = true;
+    DiskFaults disk = cluster.disk(node);
+    String log = disk.paths().stream().filter(name -> name.endsWith(".log")).toList().getLast();
+    disk.flipBit(log, disk.size(log) / 2, 0);
+    List<String> files = List.copyOf(disk.paths());
+    cluster.start(node, 0);
+    cluster.simulation.run(Duration.ofSeconds(10));
+    return files;
   }
 }

@@ -12,7 +12,7 @@ public final class CacheProbe {
 
   private static final String DEGRADED = "ring_vnodes_degraded";
   private static final List<String> UNSETTLED_FIELDS =
-      List.of("ring_vnodes_unavailable", DEGRADED, "ring_vnodes_moving");
+      List.of("ring_vnodes_unavailable", "ring_vnodes_moving");
   private static final List<String> ALARM_FIELDS =
       List.of("ring_differences_total", "ring_read_repairs_total", "ring_failed_effects_total");
 
@@ -71,7 +71,7 @@ public final class CacheProbe {
 
   /**
    * Returns why the cache has not settled on exactly the given nodes, or an empty string if all
-   * virtual nodes are fully replicated and no data is moving.
+   * virtual nodes have their planned replicas and no data is moving.
    *
    * @throws ViolationException if a node has found replicas that differ
    */
