@@ -95,7 +95,7 @@ public final class ConfigReader {
     SecurityConfig security = new SecurityConfigReader(settings, parser).read();
     String text = settings.text(Setting.DATA_DIR);
     Path dataDir = Path.of(text.isEmpty() ? name + ".trimaran" : text);
-    Optional<ServerConfig.Ring> ring = rings.read(name, isVoter ? members : List.of());
+    Optional<ServerConfig.Ring> ring = rings.read(name, isVoter ? members : List.of(), dataDir);
     ServerConfig config =
         new ServerConfig(
             ring.isPresent() ? rolesInRing(isVoter) : roles(),

@@ -1,5 +1,6 @@
 package dev.trimaran.server.config;
 
+import dev.trimaran.admin.format.CacheShape;
 import dev.trimaran.base.hosting.Hosting;
 import dev.trimaran.cache.cluster.NodeSettings;
 import dev.trimaran.cache.cluster.table.NodeFacts;
@@ -7,6 +8,8 @@ import dev.trimaran.cache.cluster.table.RingRules;
 import dev.trimaran.cache.cluster.table.RingShape;
 import dev.trimaran.cache.core.model.Slots;
 import dev.trimaran.cache.core.protocol.session.Consistency;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -57,7 +60,7 @@ final class RingConfigReader {
    *
    * @param voters all voters, or an empty list if this node is not a voter
    */
-  Optional<ServerConfig.Ring> read(String name, List<MemberSpec> voters) {
+  Optional<ServerConfig.Ring> read(String name, List<MemberSpec> voters, Path dataDir) {
     if (settings.text(Setting.CACHE_VNODES).isEmpty()) {
       requireStandalone();
       return Optional.empty();
@@ -68,7 +71,7 @@ final class RingConfigReader {
           Setting.CACHE_SEEDS);
     }
     int vnodes = Integer.parseInt(parser.oneOf(Setting.CACHE_VNODES, Set.of("1", "256")));
-    int copies = (int) parser.number(Setting.CACHE_COPIES, 1, RingShape.MAX_COPIES);
+    int copies = replicationFactor(dataDir);
     RingAddresses addresses = new RingAddresses(settings, parser, name, voters);
     NodeSettings node =
         new NodeSettings(
@@ -93,6 +96,18 @@ final class RingConfigReader {
     return Optional.of(
         new ServerConfig.Ring(
             node, addresses.clusterListen(), addresses.busListen(), secret(addresses.busListen())));
+  }
+
+  /** In a restored data directory, the default is the factor of the backup. */
+  private int replicationFactor(Path dataDir) {
+    int configured = (int) parser.number(Setting.CACHE_COPIES, 1, RingShape.MAX_COPIES);
+    try {
+      return settings.isGiven(Setting.CACHE_COPIES)
+          ? configured
+          : CacheShape.restoredIn(dataDir).map(CacheShape::factor).orElse(configured);
+    } catch (IOException e) {
+      throw new ConfigException("cannot read the restored replication factor: " + e.getMessage());
+    }
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.trimaran.server.restore;
 
+import dev.trimaran.admin.format.CacheShape;
 import dev.trimaran.admin.format.ClusterBackup;
 import dev.trimaran.admin.format.KeyExport;
 import dev.trimaran.events.client.archive.Backup;
@@ -44,6 +45,7 @@ final class RestorePlan implements Closeable {
   private @Nullable RestoreSource events;
   private @Nullable KeyRestore keys;
   private @Nullable Path cache;
+  private @Nullable CacheShape cacheShape;
 
   private RestorePlan(ServerConfig config, RestoreOptions options) {
     this.config = config;
@@ -107,9 +109,31 @@ final class RestorePlan implements Closeable {
               + " keeps the restored keys even if they are later deleted; remove this file once the"
               + " started node has completed a BGSAVE");
       contents.add("cache: " + backup.manifest().contents().cacheKeys().orElseThrow() + " keys");
+      cacheShape = backup.manifest().contents().cacheShape().map(this::chooseShape).orElse(null);
     } else if (backup.cache().isPresent()) {
       notes.add("the backup's cache was not restored, because this node lacks the cache role");
     }
+  }
+
+  /** Explicit settings take precedence over the backup. Notes any difference. */
+  private CacheShape chooseShape(CacheShape recorded) {
+    var node = config.cache().ring().map(ServerConfig.Ring::node).orElse(null);
+    if (node == null) {
+      notes.add(
+          ("the backup's cache had %s, but this node's cache is standalone; to run a cache cluster,"
+                  + " start the node with --cache-shards %s")
+              .formatted(recorded, recorded.shards()));
+      return recorded;
+    }
+    int factor = node.isFactorGiven() ? node.shape().copies() : recorded.factor();
+    CacheShape chosen = new CacheShape(node.shape().vnodes(), factor);
+    if (!chosen.equals(recorded)) {
+      notes.add(
+          "the backup's cache had %s, but this node's settings give it %s"
+              .formatted(recorded, chosen));
+    }
+    contents.add("cache: " + chosen);
+    return chosen;
   }
 
   private void noteUnusedFlags() {
@@ -239,6 +263,10 @@ final class RestorePlan implements Closeable {
 
   Optional<Path> cache() {
     return Optional.ofNullable(cache);
+  }
+
+  Optional<CacheShape> cacheShape() {
+    return Optional.ofNullable(cacheShape);
   }
 
   /** Returns a description of each system except the event store, whose size is not yet known. */

@@ -66,6 +66,9 @@ public final class ServerRestore {
         DurableFiles.createDirectories(cache);
         DurableFiles.replace(cache.resolve(CACHE_FILE), out -> Files.copy(plan.cache().get(), out));
       }
+      if (plan.cacheShape().isPresent()) {
+        plan.cacheShape().get().writeTo(directory);
+      }
       DataDirectory.endRestore(directory);
       return summary(config, contents, plan.notes());
     }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.trimaran.admin.format.BackupManifest;
+import dev.trimaran.admin.format.CacheShape;
 import dev.trimaran.admin.format.ClusterBackupWriter;
 import dev.trimaran.admin.format.KeyExport;
 import dev.trimaran.events.client.archive.ArchivedEntry;
@@ -148,6 +149,51 @@ class ServerRestoreTest {
     try (RestorePlan plan = RestorePlan.prepare(config(flags), options)) {
       assertThat(String.join("\n", plan.notes())).contains("have no effect", "dump.rdb keeps");
     }
+  }
+
+  /** Restores a backup of an empty cache, and returns the notes. */
+  private List<String> restoreCache(Optional<CacheShape> shape, String flags) throws IOException {
+    try (var writer = ClusterBackupWriter.open(directory.resolve("backup"))) {
+      Files.createFile(writer.cacheFile());
+      writer.finish(
+          Instant.EPOCH,
+          new BackupManifest.Contents(Optional.of(0L), Optional.empty(), Optional.empty(), shape),
+          unused -> {});
+    }
+    return restore("--restore @backup --roles=cache " + flags).stream()
+        .filter(line -> line.startsWith("note: the backup's cache"))
+        .toList();
+  }
+
+  private int factorAtStart(String more) {
+    var ring = config(flags("--roles=cache " + more)).cache().ring().orElseThrow();
+    return ring.node().shape().copies();
+  }
+
+  @Test
+  void theFactorOfABackupIsTheDefaultAndOtherShardsAreReported() throws IOException {
+    assertThat(restoreCache(Optional.of(new CacheShape(256, 3)), "--cache-shards=1"))
+        .singleElement()
+        .asString()
+        .contains("had 256 shards and", "give it 1 shard and a replication factor of 3");
+    assertThat(factorAtStart("--cache-shards=1")).isEqualTo(3);
+    assertThat(factorAtStart("--cache-shards=1 --cache-copies=2")).isEqualTo(2);
+    Files.writeString(directory.resolve("data/restored-cache"), "shards=");
+    assertThatThrownBy(() -> factorAtStart("--cache-shards=1")).hasMessageContaining("is damaged");
+  }
+
+  @Test
+  void aRestoreIntoAStandaloneCacheReportsTheShardsOfTheBackup() throws IOException {
+    assertThat(restoreCache(Optional.of(new CacheShape(256, 3)), ""))
+        .singleElement()
+        .asString()
+        .contains("standalone", "--cache-shards 256");
+  }
+
+  @Test
+  void aBackupWithoutTheseSettingsGetsTheUsualDefaults() throws IOException {
+    assertThat(restoreCache(Optional.empty(), "--cache-shards=1")).isEmpty();
+    assertThat(factorAtStart("--cache-shards=1")).isEqualTo(2);
   }
 
   @Test

@@ -2,9 +2,12 @@ package dev.trimaran.admin.backup;
 
 import static dev.trimaran.admin.model.ProgressListener.UNKNOWN;
 
+import dev.trimaran.admin.connection.cache.CacheConnection;
+import dev.trimaran.admin.connection.cache.InfoFields;
 import dev.trimaran.admin.connection.kv.KeyWitness;
 import dev.trimaran.admin.format.BackupManifest.Contents;
 import dev.trimaran.admin.format.BackupManifest.Store;
+import dev.trimaran.admin.format.CacheShape;
 import dev.trimaran.admin.format.ClusterBackup;
 import dev.trimaran.admin.format.ClusterBackupWriter;
 import dev.trimaran.admin.model.ProgressListener;
@@ -21,6 +24,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
 
 /** One backup of a cluster into a directory. */
@@ -63,11 +67,17 @@ final class BackupRun {
         step("opening " + directory, () -> ClusterBackupWriter.open(directory))) {
       hasPrevious = writer.previous().isPresent();
       writer.previous().ifPresent(this::requireSameSystems);
+      Optional<CacheShape> first = step(COPYING_CACHE, this::cacheShape);
+      Optional<Long> keys = step(COPYING_CACHE, () -> copyCache(writer));
+      // A node that had just restarted has joined its cluster by now.
+      Optional<CacheShape> shape =
+          first.isPresent() ? first : step(COPYING_CACHE, this::cacheShape);
       Contents contents =
           new Contents(
-              step(COPYING_CACHE, () -> copyCache(writer)),
+              keys,
               step(StoreDownload.PHASE, () -> copyStore(writer)),
-              step(EventBackups.PHASE, () -> copyEvents(writer)));
+              step(EventBackups.PHASE, () -> copyEvents(writer)),
+              shape);
       return step(
           VERIFYING,
           () ->
@@ -97,6 +107,19 @@ final class BackupRun {
           "the backup in " + directory + " includes " + system + ", but the new backup would not",
           remedy + ", or choose another directory");
     }
+  }
+
+  /** Returns empty unless the cache is backed up, and its node has joined a cache cluster. */
+  private Optional<CacheShape> cacheShape() {
+    return cluster
+        .service(Service.CACHE)
+        .map(cache -> new CacheConnection(cache, 0).request("INFO", List.of("ring")))
+        .map(text -> InfoFields.of(text.toString()))
+        .filter(info -> !info.getOrDefault("ring_run", "0").equals("0"))
+        .map(info ->
+            new CacheShape(
+                Integer.parseInt(info.getOrDefault("ring_vnodes", "")),
+                Integer.parseInt(info.getOrDefault("ring_copies", ""))));
   }
 
   private Optional<Long> copyCache(ClusterBackupWriter writer) throws IOException {

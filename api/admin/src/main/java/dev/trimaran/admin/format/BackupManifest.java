@@ -68,9 +68,17 @@ public record BackupManifest(
    *
    * @param cacheKeys the number of keys in the cache
    * @param eventPosition the position that follows the last event
+   * @param cacheShape empty for a standalone cache, and in a backup by a release before 0.8.0
    */
   public record Contents(
-      Optional<Long> cacheKeys, Optional<Store> store, Optional<Long> eventPosition) {}
+      Optional<Long> cacheKeys,
+      Optional<Store> store,
+      Optional<Long> eventPosition,
+      Optional<CacheShape> cacheShape) {
+    public Contents(Optional<Long> cacheKeys, Optional<Store> store, Optional<Long> eventPosition) {
+      this(cacheKeys, store, eventPosition, Optional.empty());
+    }
+  }
 
   public BackupManifest {
     checksums = Collections.unmodifiableSortedMap(new TreeMap<>(checksums));
@@ -81,6 +89,12 @@ public record BackupManifest(
     addFact(text, "number", number);
     addFact(text, "started", started);
     contents.cacheKeys().ifPresent(keys -> addFact(text, "cache-keys", keys));
+    contents
+        .cacheShape()
+        .ifPresent(shape -> {
+          addFact(text, "cache-shards", shape.shards());
+          addFact(text, "cache-replication-factor", shape.factor());
+        });
     contents
         .store()
         .ifPresent(store -> {
@@ -149,13 +163,20 @@ public record BackupManifest(
                     Long.parseLong(facts.getOrDefault("store-revision", "")),
                     Long.parseLong(facts.getOrDefault("store-keys", "0")),
                     facts.getOrDefault("store-witness", "")));
+    Optional<CacheShape> shape =
+        Optional.ofNullable(facts.get("cache-shards"))
+            .map(shards ->
+                new CacheShape(
+                    Integer.parseInt(shards),
+                    Integer.parseInt(facts.getOrDefault("cache-replication-factor", ""))));
     return new BackupManifest(
         Long.parseLong(facts.getOrDefault("number", "")),
         Instant.parse(facts.getOrDefault("started", "")),
         new Contents(
             Optional.ofNullable(facts.get("cache-keys")).map(Long::parseLong),
             store,
-            Optional.ofNullable(facts.get("event-position")).map(Long::parseLong)),
+            Optional.ofNullable(facts.get("event-position")).map(Long::parseLong),
+            shape),
         checksums);
   }
 }

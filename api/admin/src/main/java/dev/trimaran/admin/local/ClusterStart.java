@@ -1,5 +1,6 @@
 package dev.trimaran.admin.local;
 
+import dev.trimaran.admin.format.CacheShape;
 import dev.trimaran.admin.local.directory.SavedFlags;
 import dev.trimaran.admin.local.directory.ServerFlags;
 import dev.trimaran.admin.local.directory.WritableDirectory;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -57,7 +59,7 @@ final class ClusterStart {
       stopToShareCache(stored);
     }
     boolean isDown = isDown(stored);
-    Layout layout = options.ring().applyTo(stored, isDown, size);
+    Layout layout = ring(stored, isDown).applyTo(stored, isDown, size);
     Member first = layout.members().getFirst();
     boolean hasDashboard =
         cluster.isRunning(first) != PortCheck.isFree(layout.dashboardPort(first));
@@ -69,6 +71,28 @@ final class ClusterStart {
     LoginSetup.complete(cluster, !isNew, options.timeout(), progress);
     List<String> names = started.keySet().stream().map(Member::name).toList();
     return new LocalCluster.Ready(names, leader.name(), leader.term(), hasDashboard);
+  }
+
+  /** At the first start after a restore, the default is the restored number of shards. */
+  private RingRequest ring(Layout stored, boolean isDown) throws IOException {
+    RingRequest given = options.ring();
+    CacheShape restored =
+        isDown && !isNew && !stored.hasRing()
+            ? CacheShape.restoredIn(cluster.data(stored.member(1))).orElse(null)
+            : null;
+    if (restored == null) {
+      return given;
+    }
+    int shards = Objects.requireNonNullElse(given.vnodes(), restored.shards());
+    String factor = Integer.toString(restored.factor());
+    if (shards != restored.shards()
+        || !options.flags().given().value("--cache-copies").orElse(factor).equals(factor)) {
+      progress.note(
+          "note: the cache was restored with "
+              + restored
+              + ", but the given flags take precedence");
+    }
+    return new RingRequest(shards, given.clusterPort());
   }
 
   /** Starts the nodes and waits for them. If a node exits, undoes the changes to the directory. */

@@ -1,5 +1,7 @@
 package dev.trimaran.admin.local.restore;
 
+import dev.trimaran.admin.format.CacheShape;
+import dev.trimaran.admin.format.ClusterBackup;
 import dev.trimaran.admin.local.directory.SavedFlags;
 import dev.trimaran.admin.local.directory.ServerFlags;
 import dev.trimaran.admin.local.directory.WritableDirectory;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Creates a local cluster from a backup. The cluster is left stopped. */
@@ -24,6 +27,8 @@ public final class LocalRestore {
 
   /** The prefix of the server's output lines that report what was not restored. */
   private static final String NOTE = "note: ";
+
+  private static final Set<String> SHARDS_FLAGS = Set.of("--cache-shards", "--cache-vnodes");
 
   private final WritableDirectory cluster;
   private final Path backup;
@@ -91,11 +96,32 @@ public final class LocalRestore {
     List<String> flags = new ArrayList<>(List.of("--restore", backup.toString()));
     flags.addAll(restoreFlags);
     flags.addAll(serverFlags);
+    CacheShape shape = recordedShape();
+    if (shape != null) {
+      // The server checks a cache cluster's addresses, although a restore does not listen on them.
+      var ring = new Layout.Ring(shape.shards(), Layout.clusterPort(portBase), List.of());
+      Layout.Member node = layout.with(ring).member(1);
+      flags.add("--cache-cluster-listen=" + node.cluster());
+      flags.add("--cache-bus-listen=" + node.bus());
+      if (SHARDS_FLAGS.stream().noneMatch(saved::isSet)) {
+        flags.add("--cache-shards=" + shape.shards());
+      }
+      saved =
+          saved.without(SHARDS_FLAGS); // The first start finds the number in the data directory.
+    }
     Layout.Member first = layout.member(1);
     progress.step("restoring " + backup + " ...");
     runAlone(new Spawner(cluster, layout, flags), first);
     new SavedFlags(saved, Map.of()).write(cluster);
     finish(layout);
+  }
+
+  private @Nullable CacheShape recordedShape() {
+    try {
+      return ClusterBackup.open(backup).manifest().contents().cacheShape().orElse(null);
+    } catch (IOException e) {
+      return null; // This is another kind of backup, or the server is going to report the damage.
+    }
   }
 
   /** Runs the restoring server, and passes on its notes or its error. */
