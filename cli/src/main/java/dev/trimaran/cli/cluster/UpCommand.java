@@ -131,9 +131,10 @@ public final class UpCommand extends ConsoleCommand {
       names = "--timeout",
       converter = Converters.Wait.class,
       paramLabel = "SECONDS",
-      defaultValue = "60",
-      description = "Time to wait until all nodes are ready, in seconds (default: 60).")
-  Duration timeout = Duration.ofSeconds(60);
+      description =
+          "Time to wait until all nodes are ready, in seconds (default: 60, and longer while data"
+              + " is being copied between the nodes).")
+  @Nullable Duration timeout;
 
   @Option(
       names = {"--cache-shards", "--cache-vnodes"},
@@ -210,7 +211,8 @@ public final class UpCommand extends ConsoleCommand {
                 () -> System.getenv().getOrDefault("TRIMARAN_KV_PASSWORD", "")),
             new FlagChange(ServerFlags.parse(serverFlags), resetFlags),
             chaos,
-            timeout);
+            timeout == null ? UpOptions.DEFAULT.timeout() : timeout,
+            timeout == null);
     long begin = System.nanoTime();
     try (var progress = new ProgressLine(output())) {
       LocalCluster.Ready ready =

@@ -177,7 +177,8 @@ public final class DemoCommand implements Callable<Integer> {
               isSecure ? SecurityRequest.SECURE : SecurityRequest.DEFAULT,
               new FlagChange(ServerFlags.parse(List.of("--auto-compaction-retention=15m")), false),
               true,
-              Duration.ofHours(1));
+              Duration.ofHours(1),
+              false);
       TrimaranException failure;
       try {
         String leader = starter.up(cluster, options).leader();

@@ -4,6 +4,7 @@ import dev.trimaran.admin.connection.member.Listings;
 import dev.trimaran.admin.connection.member.MemberClient;
 import dev.trimaran.admin.local.LocalMembers;
 import dev.trimaran.admin.member.ChangeMonitor;
+import dev.trimaran.admin.member.WaitLimit;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.ProgressLine;
 import dev.trimaran.raft.client.members.ClusterMember;
@@ -62,7 +63,7 @@ abstract class ChangeCommand extends ConsoleCommand {
   }
 
   final ChangeMonitor monitor(MemberClient client, WaitOptions wait) {
-    return new ChangeMonitor(client, new ProgressLine(output()), wait.limit());
+    return new ChangeMonitor(client, new ProgressLine(output()), new WaitLimit(wait.limit(), null));
   }
 
   /** Finds a member by the name or the ID that the user typed. */

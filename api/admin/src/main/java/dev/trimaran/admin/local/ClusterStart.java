@@ -32,6 +32,7 @@ final class ClusterStart {
   private final WritableDirectory cluster;
   private final UpOptions options;
   private final ProgressListener progress;
+  private final Resize resize;
   private final boolean isNew;
   private final Map<Member, Process> started = new LinkedHashMap<>();
   private boolean chaos;
@@ -40,6 +41,7 @@ final class ClusterStart {
     this.cluster = cluster;
     this.options = options;
     this.progress = progress;
+    this.resize = new Resize(cluster, progress, options);
     this.isNew = cluster.layout().isEmpty();
     this.chaos = options.chaos();
   }
@@ -65,8 +67,8 @@ final class ClusterStart {
         cluster.isRunning(first) != PortCheck.isFree(layout.dashboardPort(first));
     Readiness.Leader leader = startStoppedNodes(layout, isDown, size > layout.raftNodes().size());
     if (nodes != null && size != cluster.requireLayout().raftNodes().size()) {
-      started.putAll(new Resize(cluster, progress, options).to(size));
-      leader = new Readiness(cluster, cluster.requireLayout(), started).await(options.timeout());
+      started.putAll(resize.to(size));
+      leader = new Readiness(cluster, cluster.requireLayout(), started).await(resize.limit());
     }
     LoginSetup.complete(cluster, !isNew, options.timeout(), progress);
     List<String> names = started.keySet().stream().map(Member::name).toList();
@@ -115,7 +117,7 @@ final class ClusterStart {
     spawn(layout, stopped.stream().filter(member -> !cluster.isRunning(member)).toList(), next);
     var readiness = new Readiness(cluster, layout, started);
     try {
-      return readiness.await(options.timeout());
+      return readiness.await(resize.limit());
     } catch (TrimaranException e) {
       if (!readiness.hasSeenExit()) {
         throw e;

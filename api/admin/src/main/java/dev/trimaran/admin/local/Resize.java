@@ -1,5 +1,6 @@
 package dev.trimaran.admin.local;
 
+import dev.trimaran.admin.connection.cache.CacheConnection;
 import dev.trimaran.admin.connection.member.Listings;
 import dev.trimaran.admin.connection.member.MemberClient;
 import dev.trimaran.admin.local.LocalMembers.NewNode;
@@ -8,9 +9,11 @@ import dev.trimaran.admin.local.fault.ProcessFaults;
 import dev.trimaran.admin.local.layout.Layout.Member;
 import dev.trimaran.admin.local.layout.NodeProcess;
 import dev.trimaran.admin.member.ChangeMonitor;
+import dev.trimaran.admin.member.WaitLimit;
 import dev.trimaran.admin.model.ProgressListener;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Service;
+import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Denied;
 import dev.trimaran.client.local.LocalCredentials;
@@ -86,6 +89,41 @@ final class Resize {
     }
   }
 
+  /** Returns the limit of each wait for the nodes, which may be copying data after a resize. */
+  WaitLimit limit() {
+    return new WaitLimit(
+        options.timeout(),
+        options.extendsTimeout() ? () -> List.of(pendingSteps(), cacheKeys()) : null);
+  }
+
+  /** Returns what the members wait for, which includes the percentage of each log they have. */
+  private List<String> pendingSteps() {
+    try (var client =
+        new MemberClient(cluster.endpoints(Service.KV), credentials(), REQUEST_TIMEOUT)) {
+      return client.list(false).getMembersList().stream().map(ClusterMember::getWaitsFor).toList();
+    } catch (TrimaranException e) {
+      return List.of(); // The wait itself reports a cluster that does not respond.
+    }
+  }
+
+  /** Returns the number of keys on each cache node, which changes even within one large shard. */
+  private List<Long> cacheKeys() {
+    if (!cluster.requireLayout().hasRing()) {
+      return List.of();
+    }
+    var cache =
+        new ServiceConfig(
+            cluster.endpoints(Service.CACHE), cluster.credentials(Service.CACHE), REQUEST_TIMEOUT);
+    try {
+      return new CacheConnection(cache, 0)
+          .ring(List.of("SHOW")).parts("nodes").stream()
+              .map(node -> node.number("held_keys"))
+              .toList();
+    } catch (TrimaranException e) {
+      return List.of();
+    }
+  }
+
   /** A cluster that is not secure may still have users, for example after a restore. */
   private Credentials credentials() {
     Credentials own = cluster.credentials(Service.KV);
@@ -107,7 +145,7 @@ final class Resize {
       nodes.add(node);
       started.put(node.member, node.process);
     }
-    new ChangeMonitor(client, progress, options.timeout())
+    new ChangeMonitor(client, progress, limit())
         .await(
             nodes.getLast().change().getListing(),
             nodes.stream().map(node -> node.change().getMember().getId()).toList(),
@@ -131,7 +169,7 @@ final class Resize {
       }
       listing = change.getListing();
     }
-    new ChangeMonitor(client, progress, options.timeout()).awaitRemoval(listing, listed.getId());
+    new ChangeMonitor(client, progress, limit()).awaitRemoval(listing, listed.getId());
     local.removed(listed);
     if (cluster.process(member).running().isEmpty()) {
       cluster.write(cluster.requireLayout());

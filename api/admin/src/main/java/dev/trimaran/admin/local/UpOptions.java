@@ -7,6 +7,7 @@ import java.time.Duration;
  *
  * @param chaos whether to allow fault injection until the cluster is stopped
  * @param timeout how long to wait until all nodes are ready
+ * @param extendsTimeout whether to wait longer while the nodes copy data
  */
 public record UpOptions(
     LayoutRequest layout,
@@ -14,7 +15,8 @@ public record UpOptions(
     SecurityRequest security,
     FlagChange flags,
     boolean chaos,
-    Duration timeout) {
+    Duration timeout,
+    boolean extendsTimeout) {
 
   /** Starts the existing cluster, or three new nodes on the default ports. */
   public static final UpOptions DEFAULT =
@@ -24,5 +26,6 @@ public record UpOptions(
           SecurityRequest.DEFAULT,
           FlagChange.NONE,
           false,
-          Duration.ofSeconds(60));
+          Duration.ofSeconds(60),
+          true);
 }

@@ -26,7 +26,7 @@ public final class ChangeMonitor {
 
   private final MemberClient client;
   private final ProgressListener progress;
-  private final Retry.Attempts attempts;
+  private final WaitLimit.Wait attempts;
   private String reported = "";
   private long reportedAt = System.nanoTime() - REPORT_INTERVAL.toNanos();
 
@@ -34,13 +34,15 @@ public final class ChangeMonitor {
    * Creates a monitor.
    *
    * @param progress receives a line whenever the state of the change differs from the last line
-   * @param limit the total time to wait, or zero to wait indefinitely
+   * @param limit the limit of all waits together; a timeout of zero means no limit
    */
-  public ChangeMonitor(MemberClient client, ProgressListener progress, Duration limit) {
+  public ChangeMonitor(MemberClient client, ProgressListener progress, WaitLimit limit) {
     this.client = client;
     this.progress = progress;
-    Retry poll = Retry.every(POLL_INTERVAL);
-    this.attempts = (limit.isPositive() ? poll.within(limit) : poll).start();
+    this.attempts =
+        limit.timeout().isPositive()
+            ? limit.start(POLL_INTERVAL)
+            : Retry.every(POLL_INTERVAL).start()::pause;
   }
 
   /**

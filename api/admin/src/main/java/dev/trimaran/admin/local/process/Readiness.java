@@ -9,11 +9,11 @@ import dev.trimaran.admin.connection.kv.EtcdMessage;
 import dev.trimaran.admin.local.directory.WritableDirectory;
 import dev.trimaran.admin.local.layout.Layout;
 import dev.trimaran.admin.local.layout.Layout.Member;
+import dev.trimaran.admin.member.WaitLimit;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.retry.Retry;
 import dev.trimaran.client.transport.HttpConnection;
 import dev.trimaran.client.transport.TransportErrors;
 import dev.trimaran.raft.client.KvClientConfig;
@@ -78,11 +78,10 @@ public final class Readiness {
    * Waits up to {@code limit} and returns the leader. On failure, the error names the node that is
    * not ready and the reason.
    */
-  public Leader await(Duration limit) throws InterruptedException, IOException {
-    Retry retry = Retry.every(POLL_INTERVAL).within(limit);
-    Map<Member, Retry.Attempts> attempts = new LinkedHashMap<>();
-    layout.members().forEach(member -> attempts.put(member, retry.start()));
-    Retry.Attempts own = retry.start();
+  public Leader await(WaitLimit limit) throws InterruptedException, IOException {
+    Map<Member, WaitLimit.Wait> attempts = new LinkedHashMap<>();
+    layout.members().forEach(member -> attempts.put(member, limit.start(POLL_INTERVAL)));
+    WaitLimit.Wait own = limit.start(POLL_INTERVAL);
     // Polling takes processor time from the starting nodes, so poll only one until it has started.
     Member first = layout.raftMembers().getFirst();
     await(first, first.client(), store, "/version", own);
@@ -93,11 +92,11 @@ public final class Readiness {
   }
 
   private interface Wait {
-    void run(Member member, Retry.Attempts attempts) throws InterruptedException, IOException;
+    void run(Member member, WaitLimit.Wait attempts) throws InterruptedException, IOException;
   }
 
   /** Waits for the nodes concurrently, because each node's first request of a kind is slow. */
-  private static void awaitAll(Map<Member, Retry.Attempts> members, Wait wait)
+  private static void awaitAll(Map<Member, WaitLimit.Wait> members, Wait wait)
       throws InterruptedException, IOException {
     ExecutorService threads =
         Executors.newThreadPerTaskExecutor(Thread.ofPlatform().daemon().factory());
@@ -123,7 +122,7 @@ public final class Readiness {
     }
   }
 
-  private void awaitStore(Member member, Retry.Attempts attempts)
+  private void awaitStore(Member member, WaitLimit.Wait attempts)
       throws InterruptedException, IOException {
     if (layout.raftMembers().contains(member)) {
       // Without a leader, the read would make the client load gRPC for its retries.
@@ -132,7 +131,7 @@ public final class Readiness {
     }
   }
 
-  private void awaitOtherRoles(Member member, Retry.Attempts attempts)
+  private void awaitOtherRoles(Member member, WaitLimit.Wait attempts)
       throws InterruptedException, IOException {
     if (member.eventsPort() != 0) {
       await(member, member.events(), events, READY_PATH, attempts);
@@ -179,7 +178,7 @@ public final class Readiness {
     }
   }
 
-  private void awaitRead(Probe probe, Retry.Attempts attempts)
+  private void awaitRead(Probe probe, WaitLimit.Wait attempts)
       throws InterruptedException, IOException {
     while (!cluster.isRemoved(probe.member())) {
       try {
@@ -199,7 +198,7 @@ public final class Readiness {
 
   /** Sends GET requests for {@code path} until one succeeds. */
   private void await(
-      Member member, String endpoint, Credentials credentials, String path, Retry.Attempts attempts)
+      Member member, String endpoint, Credentials credentials, String path, WaitLimit.Wait attempts)
       throws InterruptedException, IOException {
     var http = new HttpConnection(endpoint, credentials, attemptTimeout(credentials));
     while (!cluster.isRemoved(member)) {
@@ -233,7 +232,7 @@ public final class Readiness {
   }
 
   /** Waits until a member reports itself as the leader. */
-  private Leader awaitLeader(List<Probe> probes, Retry.Attempts attempts)
+  private Leader awaitLeader(List<Probe> probes, WaitLimit.Wait attempts)
       throws InterruptedException, IOException {
     while (true) {
       for (Probe probe : probes) {
@@ -261,7 +260,7 @@ public final class Readiness {
     }
   }
 
-  private void checkAndSleep(Member member, String reason, Retry.Attempts attempts)
+  private void checkAndSleep(Member member, String reason, WaitLimit.Wait attempts)
       throws InterruptedException, IOException {
     requireRunning();
     if (!attempts.pause()) {
