@@ -9,8 +9,11 @@ import java.io.PrintStream;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Writes the output of a subcommand in the selected format. */
 public final class Output {
@@ -41,6 +44,31 @@ public final class Output {
   /** Writes one result whose text form is a single line. */
   public void result(Object data, String line) {
     result(data, out -> out.println(line));
+  }
+
+  /**
+   * Writes the same output as {@link #result} does for a list of strings, but prints each item as
+   * it arrives. If the source fails, a JSON document stays incomplete.
+   *
+   * @param source passes each item to a predicate, which returns false once nobody reads the output
+   */
+  public void list(String field, Consumer<Predicate<String>> source) {
+    PrintStream out = console.out();
+    var isFirst = new AtomicBoolean(true);
+    source.accept(item -> {
+      boolean opens = isFirst.getAndSet(false);
+      switch (format) {
+        case table -> out.println(item);
+        case json -> out.print((opens ? "{\"" + field + "\":[" : ",") + Json.write(item));
+        case yaml -> out.print((opens ? "---\n" + field + ":\n" : "") + "  - " + Yaml.write(item));
+      }
+      return !out.checkError(); // This also flushes.
+    });
+    if (isFirst.get()) {
+      result(Map.of(field, List.of()), unused -> {});
+    } else if (format == OutputFormat.json) {
+      out.println("]}");
+    }
   }
 
   /**

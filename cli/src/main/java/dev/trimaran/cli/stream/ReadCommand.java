@@ -1,7 +1,9 @@
 package dev.trimaran.cli.stream;
 
+import dev.trimaran.admin.connection.events.EventClient;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.output.ConsoleCommand;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.client.streams.ReadResp;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.EventQuery;
@@ -73,15 +75,26 @@ final class ReadCommand extends ConsoleCommand {
       }
       return;
     }
-    connection
-        .connect()
-        .execute(client -> {
-          Iterator<ReadResp> responses = Requests.read(client, stream, from, backwards, max);
-          while (!isAtStart && responses.hasNext() && !console().out().checkError()) {
-            print(responses.next());
-          }
-          return true;
-        });
+    while (true) {
+      long before = from;
+      try {
+        connection.connect().execute(this::printFromNode);
+        return;
+      } catch (TrimaranException.OutcomeUnknown e) {
+        // With --max, each request has a timeout, which must not end a read that is advancing.
+        if (from == before) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  private boolean printFromNode(EventClient client) {
+    Iterator<ReadResp> responses = Requests.read(client, stream, from, backwards, max);
+    while (!isAtStart && responses.hasNext() && !console().out().checkError()) {
+      print(responses.next());
+    }
+    return true;
   }
 
   /** Returns false if the stream does not exist. */

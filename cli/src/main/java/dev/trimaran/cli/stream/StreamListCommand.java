@@ -7,10 +7,8 @@ import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.events.client.streams.ReadResp;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import java.util.ArrayList;
 import java.util.Iterator;
-import java.util.List;
-import java.util.Map;
+import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -21,6 +19,8 @@ import picocli.CommandLine.Option;
     description = "Lists the names of streams in order of creation.",
     footer = {"", "Example:", "  trimaran stream list --max 20"})
 final class StreamListCommand extends ConsoleCommand {
+
+  private static final String STREAMS = "$streams";
 
   @Mixin private final EventOptions connection = new EventOptions();
   @Mixin private final PostgresOption postgres = new PostgresOption();
@@ -35,29 +35,36 @@ final class StreamListCommand extends ConsoleCommand {
   @Option(names = "--system", description = "Include system streams, whose names start with $.")
   boolean system;
 
+  /** The revision of $streams at which the list continues, if a node fails. */
+  private long from = -1;
+
   @Override
   public void run() {
-    List<String> names =
-        postgres.isSet()
-            ? PostgresStreams.names(postgres.source(), system, max)
-            : connection.connect().execute(this::names);
-    output().result(Map.of("streams", names), out -> names.forEach(out::println));
+    output().list("streams", this::list);
   }
 
-  private List<String> names(EventClient client) {
-    List<String> names = new ArrayList<>();
-    Iterator<ReadResp> responses = Requests.read(client, "$streams", -1, false, null);
-    while (responses.hasNext() && names.size() < max) {
+  private void list(Predicate<String> print) {
+    if (postgres.isSet()) {
+      PostgresStreams.list(postgres.source(), system, max, print);
+    } else {
+      connection.connect().execute(client -> list(client, print));
+    }
+  }
+
+  private boolean list(EventClient client, Predicate<String> print) {
+    Iterator<ReadResp> responses = Requests.read(client, STREAMS, from, false, null);
+    while (max > 0 && responses.hasNext()) {
       ReadResp response = responses.next();
       if (response.hasEvent()) {
         String name = name(response.getEvent());
         boolean wanted = system || !name.startsWith("$");
         if (wanted && (response.getEvent().hasEvent() || isLive(client, name))) {
-          names.add(name);
+          max = print.test(name) ? max - 1 : 0;
         }
+        from = Events.revisionOrPosition(STREAMS, response.getEvent()) + 1;
       }
     }
-    return names;
+    return true;
   }
 
   /**

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.admin.text.Json;
 import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 class FormatsTest {
@@ -55,6 +57,26 @@ class FormatsTest {
               - 2
             - 3
             """);
+  }
+
+  @Test
+  void aStreamedListEqualsTheSameListAsOneResult() {
+    for (OutputFormat format : OutputFormat.values()) {
+      for (List<String> items : List.of(List.<String>of(), List.of("a"), List.of("a\"", "b"))) {
+        Map<String, Object> data = Map.of("keys", items);
+        assertThat(
+                printed(
+                    format, out -> out.list("keys", print -> assertThat(items).allMatch(print))))
+            .isEqualTo(printed(format, out -> out.result(data, to -> items.forEach(to::println))));
+      }
+    }
+  }
+
+  private static String printed(OutputFormat format, Consumer<Output> command) {
+    var bytes = new ByteArrayOutputStream();
+    var out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
+    command.accept(new Output(new Console(InputStream.nullInputStream(), out, out, false), format));
+    return bytes.toString(StandardCharsets.UTF_8);
   }
 
   @Test

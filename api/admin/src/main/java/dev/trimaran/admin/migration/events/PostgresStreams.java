@@ -5,8 +5,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.function.Predicate;
 
 /** Lists the streams of an event log in PostgreSQL, which {@code EventLog} cannot do. */
 public final class PostgresStreams {
@@ -17,22 +16,29 @@ public final class PostgresStreams {
       HAVING max(revision) >= coalesce(max(truncate_before), 0) ORDER BY min(position) LIMIT ?\
       """;
 
+  private static final int FETCH_ROWS = 1000;
+
   private PostgresStreams() {}
 
-  /** Returns the streams that have readable events, in order of creation. */
-  public static List<String> names(PostgresSource source, boolean includesSystem, long max) {
+  /**
+   * Passes the streams that have readable events to {@code receiver} in order of creation, until it
+   * returns false.
+   */
+  public static void list(
+      PostgresSource source, boolean includesSystem, long max, Predicate<String> receiver) {
     try (Connection connection = source.connect();
         PreparedStatement statement =
             connection.prepareStatement(NAMES.formatted(PostgresLog.quotedSchema(source)))) {
       statement.setBoolean(1, includesSystem);
       statement.setLong(2, max);
-      List<String> names = new ArrayList<>();
+      connection.setAutoCommit(false); // Otherwise the driver fetches all rows at once.
+      statement.setFetchSize(FETCH_ROWS);
       try (ResultSet rows = statement.executeQuery()) {
-        while (rows.next()) {
-          names.add(rows.getString(1));
+        boolean wantsMore = true;
+        while (wantsMore && rows.next()) {
+          wantsMore = receiver.test(rows.getString(1));
         }
       }
-      return names;
     } catch (SQLException e) {
       throw source.explain(e);
     }
