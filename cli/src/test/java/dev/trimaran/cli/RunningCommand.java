@@ -75,6 +75,11 @@ public final class RunningCommand {
     return new Invocation(code, out.toString(UTF_8), err());
   }
 
+  /** Returns the standard output so far. */
+  String out() {
+    return out.toString(UTF_8);
+  }
+
   public String err() {
     return err.toString(UTF_8).replace(System.lineSeparator(), "\n");
   }

@@ -49,7 +49,7 @@ final class ExportCommand extends ConsoleCommand {
   boolean overwrite;
 
   @Override
-  public void run() {
+  public void run() throws InterruptedException {
     if (connection.database != null || connection.selectedDatabase().orElse(0) != 0) {
       throw TrimaranException.usage(
           "an export contains all databases",

@@ -31,7 +31,7 @@ final class BackupCommand extends ConsoleCommand {
   Path directory = Path.of("");
 
   @Override
-  public void run() {
+  public void run() throws InterruptedException {
     EventBackups.Summary backup;
     try (var progress = new ProgressLine(output())) {
       backup = new EventBackups(connection.connect().config()).update(directory, progress);

@@ -55,12 +55,12 @@ public final class BackupDirectory {
       throw TrimaranException.usage("there is nothing to back up", "select at least one system");
     }
     options.keyFile().ifPresent(file -> checkKeyFile(cluster, file));
-    ClusterBackup backup =
-        new BackupRun(cluster, directory, progress, options.allowsFewerKeys()).run();
-    return new Summary(
-        backup.manifest(),
-        backup.bytes(),
-        options.keyFile().map(file -> exportKeys(cluster, file)).orElse(0L));
+    var run = new BackupRun(cluster, directory, progress, options.allowsFewerKeys());
+    ClusterBackup backup = run.run();
+    // The new events need their keys, even if another system has failed.
+    long subjects = options.keyFile().map(file -> exportKeys(cluster, file)).orElse(0L);
+    run.requireComplete();
+    return new Summary(backup.manifest(), backup.bytes(), subjects);
   }
 
   private void checkKeyFile(ClusterConfig cluster, Path file) {
@@ -78,7 +78,7 @@ public final class BackupDirectory {
 
   private long exportKeys(ClusterConfig cluster, Path file) {
     progress.status("exporting the encryption keys: ...");
-    String prefix = "the backup in " + directory + " is complete, but the keys were not exported: ";
+    String prefix = "the backup in " + directory + " was written, but the keys were not exported: ";
     try {
       return new EventBackups(cluster.service(Service.EVENTS).orElseThrow()).saveKeys(file, false);
     } catch (IOException e) {

@@ -1,9 +1,8 @@
 package dev.trimaran.admin.backup;
 
 import static dev.trimaran.admin.model.ProgressListener.UNKNOWN;
+import static java.util.stream.Collectors.joining;
 
-import dev.trimaran.admin.connection.cache.CacheConnection;
-import dev.trimaran.admin.connection.cache.InfoFields;
 import dev.trimaran.admin.connection.kv.KeyWitness;
 import dev.trimaran.admin.format.BackupManifest.Contents;
 import dev.trimaran.admin.format.BackupManifest.Store;
@@ -24,6 +23,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -45,7 +45,10 @@ final class BackupRun {
   private final Path directory;
   private final ProgressListener progress;
   private final boolean allowsFewerKeys;
-  private boolean hasPrevious;
+
+  /** The failures of the systems that could not be copied. */
+  private final List<TrimaranException> failures = new ArrayList<>();
+  private Optional<CacheShape> cacheShape = Optional.empty();
 
   BackupRun(
       ClusterConfig cluster, Path directory, ProgressListener progress, boolean allowsFewerKeys) {
@@ -56,36 +59,67 @@ final class BackupRun {
   }
 
   /**
-   * Takes the backup.
+   * Takes the backup. If only the cache or the key-value store fails, that system keeps its
+   * previous copy, and {@link #requireComplete} reports the failure. The event log is required,
+   * because the other systems must not refer to events that the backup lacks.
    *
    * @throws TrimaranException if the backup failed; the previous backup in the directory is then
    *     still valid
    */
   ClusterBackup run() throws IOException, InterruptedException {
-    Instant started = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     try (ClusterBackupWriter writer =
         step("opening " + directory, () -> ClusterBackupWriter.open(directory))) {
-      hasPrevious = writer.previous().isPresent();
       writer.previous().ifPresent(this::requireSameSystems);
-      Optional<CacheShape> first = step(COPYING_CACHE, this::cacheShape);
-      Optional<Long> keys = step(COPYING_CACHE, () -> copyCache(writer));
-      // A node that had just restarted has joined its cluster by now.
-      Optional<CacheShape> shape =
-          first.isPresent() ? first : step(COPYING_CACHE, this::cacheShape);
-      Contents contents =
-          new Contents(
-              keys,
-              step(StoreDownload.PHASE, () -> copyStore(writer)),
-              step(EventBackups.PHASE, () -> copyEvents(writer)),
-              shape);
-      return step(
-          VERIFYING,
-          () ->
-              writer.finish(
-                  started,
-                  contents,
-                  bytes -> progress.count(VERIFYING, bytes, UNKNOWN, Unit.BYTES)));
+      try {
+        return copy(writer);
+      } catch (TrimaranException e) {
+        TrimaranException first = failures.isEmpty() ? e : failures.getFirst();
+        throw writer.previous().isEmpty()
+            ? first
+            : withState(first, "the previous backup in " + directory + " is unchanged");
+      }
     }
+  }
+
+  private ClusterBackup copy(ClusterBackupWriter writer) throws InterruptedException {
+    Instant started = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+    Optional<Long> cache = tolerated(COPYING_CACHE, () -> copyCache(writer));
+    Optional<Store> store = tolerated(StoreDownload.PHASE, () -> copyStore(writer));
+    Optional<Long> events = step(EventBackups.PHASE, () -> copyEvents(writer));
+    var copied = new Contents(cache, store, events, cacheShape);
+    return step(
+        VERIFYING,
+        () ->
+            writer.finish(
+                started, copied, bytes -> progress.count(VERIFYING, bytes, UNKNOWN, Unit.BYTES)));
+  }
+
+  /** Returns empty after a failure, if the other systems are still worth copying. */
+  private <T> Optional<T> tolerated(String name, Step<Optional<T>> copy)
+      throws InterruptedException {
+    try {
+      return step(name, copy);
+    } catch (TrimaranException e) {
+      failures.add(e);
+      if (failures.size() == cluster.services().size() || e.code().equals("OTHER_BACKUP")) {
+        throw e;
+      }
+      return Optional.empty();
+    }
+  }
+
+  /** Throws if {@link #run} could not copy every system. */
+  void requireComplete() {
+    if (!failures.isEmpty()) {
+      String messages = failures.stream().map(TrimaranException::message).collect(joining("; "));
+      throw withState(
+          failures.getFirst().withMessage(messages),
+          "the other systems were copied to " + directory + ", and no earlier copy was lost");
+    }
+  }
+
+  private static TrimaranException withState(TrimaranException e, String state) {
+    return Failures.reword(e, e.message(), e.hint().isEmpty() ? state : e.hint() + "; " + state);
   }
 
   /** Rejects a backup that would lack a system which the previous backup contains. */
@@ -109,20 +143,8 @@ final class BackupRun {
     }
   }
 
-  /** Returns empty unless the cache is backed up, and its node has joined a cache cluster. */
-  private Optional<CacheShape> cacheShape() {
-    return cluster
-        .service(Service.CACHE)
-        .map(cache -> new CacheConnection(cache, 0).request("INFO", List.of("ring")))
-        .map(text -> InfoFields.of(text.toString()))
-        .filter(info -> !info.getOrDefault("ring_run", "0").equals("0"))
-        .map(info ->
-            new CacheShape(
-                Integer.parseInt(info.getOrDefault("ring_vnodes", "")),
-                Integer.parseInt(info.getOrDefault("ring_copies", ""))));
-  }
-
-  private Optional<Long> copyCache(ClusterBackupWriter writer) throws IOException {
+  private Optional<Long> copyCache(ClusterBackupWriter writer)
+      throws IOException, InterruptedException {
     ServiceConfig cache = cluster.service(Service.CACHE).orElse(null);
     if (cache == null) {
       return Optional.empty();
@@ -144,6 +166,7 @@ final class BackupRun {
             hasRestarted);
       }
     }
+    cacheShape = download.shape();
     return Optional.of(keys);
   }
 
@@ -192,7 +215,8 @@ final class BackupRun {
         && newRevisions < MAX_NEW_REVISIONS;
   }
 
-  private Optional<Long> copyEvents(ClusterBackupWriter writer) throws IOException {
+  private Optional<Long> copyEvents(ClusterBackupWriter writer)
+      throws IOException, InterruptedException {
     ServiceConfig events = cluster.service(Service.EVENTS).orElse(null);
     if (events == null) {
       return Optional.empty();
@@ -200,7 +224,7 @@ final class BackupRun {
     return Optional.of(new EventBackups(events).append(Backup.open(writer.eventLog()), progress));
   }
 
-  /** Runs a step, and adds to any error which step failed and what the directory now contains. */
+  /** Runs a step, and adds to any error which step failed. */
   private <T> T step(String name, Step<T> step) throws InterruptedException {
     progress.status(name + ": ...");
     try {
@@ -223,12 +247,8 @@ final class BackupRun {
         isIndefinite
             ? "check trimaran status, then try again; for very large keys, increase --timeout"
             : cause.hint();
-    String previous = hasPrevious ? "the previous backup in " + directory + " is unchanged" : "";
     TrimaranException error =
         isIndefinite ? TrimaranException.failed("NO_BACKUP", message, hint) : cause;
-    return Failures.reword(
-        error,
-        "the backup failed while " + step + ": " + message,
-        hint.isEmpty() || previous.isEmpty() ? hint + previous : hint + "; " + previous);
+    return Failures.reword(error, "the backup failed while " + step + ": " + message, hint);
   }
 }

@@ -45,7 +45,7 @@ public final class CacheExport {
   }
 
   /** Writes the file. Different keys may be from different moments. */
-  public Summary run(ServiceConfig cache, ProgressListener progress) {
+  public Summary run(ServiceConfig cache, ProgressListener progress) throws InterruptedException {
     check(cache);
     try {
       long keys = export(cache, progress);
@@ -81,7 +81,8 @@ public final class CacheExport {
   }
 
   /** Writes a temporary file and renames it, so that a failure leaves no partial file. */
-  private long export(ServiceConfig cache, ProgressListener progress) throws IOException {
+  private long export(ServiceConfig cache, ProgressListener progress)
+      throws IOException, InterruptedException {
     Path temporary = Files.createTempFile(directory(), "export-", ".tmp");
     temporary.toFile().deleteOnExit();
     var download =

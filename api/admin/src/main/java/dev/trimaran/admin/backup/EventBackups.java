@@ -7,7 +7,6 @@ import dev.trimaran.admin.model.ProgressListener.Unit;
 import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.failure.TrimaranException.Unreachable;
 import dev.trimaran.events.client.archive.Backup;
 import dev.trimaran.events.client.archive.BackupTransfer;
 import dev.trimaran.events.client.archive.BackupWriter;
@@ -41,7 +40,7 @@ public final class EventBackups {
   }
 
   /** Starts, resumes or updates a backup of the event store alone. */
-  public Summary update(Path directory, ProgressListener progress) {
+  public Summary update(Path directory, ProgressListener progress) throws InterruptedException {
     try {
       Backup before = Backup.open(directory);
       long position = append(before, progress);
@@ -87,35 +86,27 @@ public final class EventBackups {
    *
    * @return the position that follows the last event
    */
-  long append(Backup backup, ProgressListener progress) throws IOException {
+  long append(Backup backup, ProgressListener progress) throws IOException, InterruptedException {
     try (BackupWriter writer = backup.write(PART_BYTES)) {
-      return transfer(
-          writer,
+      var transfer =
           new BackupTransfer(
-              writer, (last, goal) -> progress.count(PHASE, last, goal, Unit.ENTRIES)));
+              writer, (last, goal) -> progress.count(PHASE, last, goal, Unit.ENTRIES));
+      return Failover.run(
+          connection.config(), writer::lastIndex, () -> true, nodes -> resume(transfer, nodes));
+    } catch (UncheckedIOException e) {
+      throw Objects.requireNonNull(e.getCause());
     }
   }
 
-  /** Runs the transfer, and resumes it after a connection failure as long as it makes progress. */
-  private long transfer(BackupWriter writer, BackupTransfer transfer) throws IOException {
-    while (true) {
-      long before = writer.lastIndex();
-      try {
-        return connection.execute(client -> {
+  private static long resume(BackupTransfer transfer, ServiceConfig nodes) {
+    return new EventConnection(nodes)
+        .execute(client -> {
           try {
             return transfer.run(client::log);
           } catch (IOException e) {
             throw new UncheckedIOException(e);
           }
         });
-      } catch (UncheckedIOException e) {
-        throw Objects.requireNonNull(e.getCause());
-      } catch (Unreachable e) {
-        if (writer.lastIndex() == before) {
-          throw e;
-        }
-      }
-    }
   }
 
   /**

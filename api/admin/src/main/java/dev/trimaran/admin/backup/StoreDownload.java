@@ -54,6 +54,9 @@ final class StoreDownload {
   private final Optional<KeyWitness> previous;
   private boolean hasOtherHistory;
 
+  /** The most bytes that an attempt has received. Each attempt starts from the beginning. */
+  private long maxBytes;
+
   /** Takes the witness of the previous backup. */
   StoreDownload(ServiceConfig config, ProgressListener progress, Optional<KeyWitness> previous) {
     this.previous = previous;
@@ -63,8 +66,14 @@ final class StoreDownload {
 
   /** Writes the snapshot to a file, verifies its checksum and syncs the file. */
   BackupManifest.Store saveTo(Path file) throws IOException, InterruptedException {
+    return Failover.run(
+        connection.config(), () -> maxBytes, () -> true, nodes -> saveTo(file, nodes));
+  }
+
+  private BackupManifest.Store saveTo(Path file, ServiceConfig nodes)
+      throws IOException, InterruptedException {
     try {
-      return connection.onOneNode(channel -> download(channel, file));
+      return new KvConnection(nodes).onOneNode(channel -> download(channel, file));
     } catch (KvException e) {
       if (EtcdError.NO_SNAPSHOTS.matches(e)) {
         throw TrimaranException.failed(
@@ -99,6 +108,7 @@ final class StoreDownload {
         last = chunk.getBlob();
         last.writeTo(Channels.newOutputStream(out));
         revision = Math.max(revision, chunk.getHeader().getRevision());
+        maxBytes = Math.max(maxBytes, out.position());
         progress.count(
             PHASE, out.position(), out.position() + chunk.getRemainingBytes(), Unit.BYTES);
       }

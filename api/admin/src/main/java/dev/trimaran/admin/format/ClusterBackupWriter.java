@@ -4,6 +4,7 @@ import dev.trimaran.base.file.DurableFiles;
 import dev.trimaran.events.client.archive.Backup;
 import dev.trimaran.events.client.archive.BadBackupException;
 import java.io.IOException;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -135,11 +136,34 @@ public final class ClusterBackupWriter implements AutoCloseable {
   }
 
   /**
-   * Verifies the event log, including its older parts, and publishes the new backup.
+   * Verifies the event log, including its older parts, and publishes the new backup. If {@code
+   * copied} lacks the cache or the key-value store, the new backup takes that system and its start
+   * time from the previous backup.
    *
    * @param progress receives the number of bytes that have been read so far
    */
   public ClusterBackup finish(
+      Instant started, BackupManifest.Contents copied, LongConsumer progress) throws IOException {
+    if (previous == null) {
+      return publish(started, copied, progress);
+    }
+    BackupManifest.Contents old = previous.contents();
+    if (copied.cacheKeys().isEmpty() && old.cacheKeys().isPresent()) {
+      keep(previous, ClusterBackup.cacheName(previous.number()), cacheFile());
+    }
+    if (copied.store().isEmpty() && old.store().isPresent()) {
+      keep(previous, ClusterBackup.storeName(previous.number()), storeFile());
+    }
+    var contents =
+        new BackupManifest.Contents(
+            copied.cacheKeys().or(old::cacheKeys),
+            copied.store().or(old::store),
+            copied.eventPosition(),
+            copied.cacheKeys().isPresent() ? copied.cacheShape() : old.cacheShape());
+    return publish(contents.equals(copied) ? started : previous.started(), contents, progress);
+  }
+
+  private ClusterBackup publish(
       Instant started, BackupManifest.Contents contents, LongConsumer progress) throws IOException {
     int eventParts = 0;
     if (contents.eventPosition().isPresent()) {
@@ -169,6 +193,18 @@ public final class ClusterBackupWriter implements AutoCloseable {
       }
     }
     return new ClusterBackup(directory, manifest);
+  }
+
+  /** Copies a file of the previous backup. A corrupt file must not get a new, valid checksum. */
+  private void keep(BackupManifest owner, String name, Path target) throws IOException {
+    Path source = directory.resolve(name);
+    try (FileChannel out = DurableFiles.create(target)) {
+      Files.copy(source, Channels.newOutputStream(out));
+      out.force(true);
+    }
+    if (!ClusterBackup.checksum(target, unused -> {}).equals(owner.checksums().get(name))) {
+      throw ClusterBackup.damaged(source, "it is truncated or corrupt");
+    }
   }
 
   /**

@@ -52,6 +52,28 @@ class ClusterBackupTest {
     assertThat(backup.events().nextPosition()).isEqualTo(events);
   }
 
+  private ClusterBackup backUpOnlyEvents(long events) throws IOException {
+    try (ClusterBackupWriter writer = ClusterBackupWriter.open(directory)) {
+      var copied =
+          new Contents(Optional.empty(), Optional.empty(), write(writer, events).eventPosition());
+      return writer.finish(Instant.ofEpochSecond(99), copied, unused -> {});
+    }
+  }
+
+  @Test
+  void aSystemThatWasNotCopiedKeepsItsPreviousFileUnlessThatIsCorrupt() throws IOException {
+    backUp(1);
+    ClusterBackup backup = backUpOnlyEvents(2);
+    ClusterBackup.open(directory).verify(unused -> {});
+    assertThat(backup.cache().orElseThrow()).hasContent("cache 1");
+    assertThat(backup.store().orElseThrow()).hasContent("store 1");
+    assertThat(backup.events().nextPosition()).isEqualTo(2);
+    assertThat(backup.manifest().started()).isEqualTo(Instant.EPOCH);
+
+    Files.writeString(backup.store().orElseThrow(), "store ?");
+    assertThatThrownBy(() -> backUpOnlyEvents(3)).hasMessageContaining("corrupt");
+  }
+
   @Test
   void aFailedOrKilledBackupLeavesThePreviousOneValid() throws IOException {
     BackupManifest first = backUp(1).manifest();

@@ -1,6 +1,7 @@
 package dev.trimaran.admin.migration.redis;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.cache.core.store.rdb.Crc64;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.exceptions.JedisDataException;
 
 /** Checks the header and the checksum of an export. {@link RedisImportIT} loads such files. */
 @Tag("slow")
@@ -65,6 +67,19 @@ class CacheExportTest {
     assertThat(directory.toFile().list()).containsExactly("dump.rdb");
   }
 
+  @Test
+  void anUnsortedScanPrintsTheKeysThatArrivedBeforeAFailure() throws IOException {
+    try (var node = new AlteredServer(cache.address)) {
+      node.replies.put("SCAN 0 .*", () -> List.of("1", List.of("b", "a")));
+      node.replies.put("SCAN 1 .*", () -> List.of("0", List.of()));
+      String scan = "cache scan --timeout 90 --endpoint " + node.address;
+      assertThat(new RunningCommand(scan).assertSucceeds()).isEqualTo("a\nb\n");
+      node.replies.put("SCAN 1 .*", () -> AlteredServer.UNKNOWN);
+      assertThat(new RunningCommand(scan + " --unsorted").assertFails(1, "unknown command"))
+          .isEqualTo("b\na\n");
+    }
+  }
+
   private RunningCommand backup(String address, String flags) throws IOException {
     return new RunningCommand(
         "backup --no-store --no-events --to "
@@ -88,6 +103,32 @@ class CacheExportTest {
     assertThat(directory.resolve("dump.rdb")).hasBinaryContent(good);
     assertThat(directory.resolve("backup/cache-1.rdb")).hasBinaryContent(good);
     backup(cache.address, " --allow-fewer-keys").assertSucceeds();
+  }
+
+  @Test
+  void aBackupOfAClusterContinuesOnAnotherNodeInTheMiddleOfAPage() throws IOException {
+    cache.client.repeat(600, "SET key# #");
+    List<?> order = (List<?>) cache.client.list("SCAN", "0", "COUNT", "1000").get(1);
+    cache.client.run("SELECT 2", "MSET a 1 b 2");
+    export("dump.rdb", "").assertSucceeds();
+    try (var stopping = new AlteredServer(cache.address);
+        var loading = new AlteredServer(cache.address);
+        var healthy = new AlteredServer(cache.address)) {
+      List<AlteredServer> nodes = List.of(stopping, loading, healthy);
+      nodes.forEach(node -> node.replies.put("INFO ring", () -> "ring_nodes:3"));
+      stopping.replies.put(
+          "DUMP " + order.get(400),
+          () -> {
+            throw new JedisConnectionException("closes the connection");
+          });
+      healthy.replies.put("DUMP " + order.getFirst(), () -> AlteredServer.UNKNOWN);
+      loading.replies.put("SELECT .*", () -> new JedisDataException("LOADING the data"));
+      String addresses = nodes.stream().map(node -> node.address).collect(joining(","));
+      assertThat(backup(addresses, " --timeout 90 -o json").assertSucceeds())
+          .contains("\"keys\":602");
+    }
+    assertThat(directory.resolve("backup/cache-1.rdb"))
+        .hasSameBinaryContentAs(directory.resolve("dump.rdb"));
   }
 
   @Test
