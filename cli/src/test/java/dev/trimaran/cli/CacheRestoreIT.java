@@ -29,7 +29,7 @@ class CacheRestoreIT {
       cluster.run(restore);
       cluster.run("up");
       assertThat(cluster.run("status"))
-          .contains("256 shards", "256 under-replicated", "replication factor 3");
+          .contains("256 shards", " 0 under-replicated", "replication factor 3");
       assertThat(cluster.run("cache get key")).isEqualTo("value\n");
       cluster.run("down --force");
 

@@ -48,6 +48,7 @@ final class BackupRun {
 
   /** The failures of the systems that could not be copied. */
   private final List<TrimaranException> failures = new ArrayList<>();
+
   private Optional<CacheShape> cacheShape = Optional.empty();
 
   BackupRun(

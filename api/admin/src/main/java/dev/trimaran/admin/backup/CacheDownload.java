@@ -71,7 +71,11 @@ final class CacheDownload {
   /** Writes all databases and function libraries to a file, and returns the number of keys. */
   long saveTo(Path file, RdbFormat format) throws IOException, InterruptedException {
     try (RdbWriter out = new RdbWriter(file, format)) {
-      Failover.run(config, () -> keys, () -> ringInfo.containsKey("ring_nodes") || !hasBegun, nodes -> resume(nodes, out));
+      Failover.run(
+          config,
+          () -> keys,
+          () -> ringInfo.containsKey("ring_nodes") || !hasBegun,
+          nodes -> resume(nodes, out));
       out.finish();
       return keys;
     } catch (UncheckedIOException e) {

@@ -206,7 +206,12 @@ public final class RingView {
 
   private boolean isDegraded(int vnode) {
     return table().row(vnode).inSync().stream().filter(member -> peers.of(member) != null).count()
-        < table().shape().copies();
+        < (hasAlwaysBeenAlone() ? 1 : table().shape().copies());
+  }
+
+  /** A single node, such as a developer's, has the default replication factor but lacks nothing. */
+  private boolean hasAlwaysBeenAlone() {
+    return table().nodes().size() == 1 && table().rows().stream().noneMatch(Row::wasEverReplicated);
   }
 
   /** Returns the virtual nodes whose primary or in-sync replica set differs from the plan. */
@@ -333,7 +338,7 @@ public final class RingView {
     numbers().forEach((field, value) -> lines.put(field, Long.toString(value)));
     lines.put("ring_unavailable", Notices.ranges(unavailable()));
     String reasons = node.primaries().redundancy().underReplicationReasons();
-    String tooFew = NodeCount.without(table(), Set.of()).warning();
+    String tooFew = hasAlwaysBeenAlone() ? "" : NodeCount.without(table(), Set.of()).warning();
     lines.put(
         "ring_under_replicated_reason",
         reasons.isEmpty() || tooFew.isEmpty() ? reasons + tooFew : reasons + "; " + tooFew);

@@ -119,7 +119,9 @@ record FinishedSteps(long before, long deliveredBefore, Map<String, Failure> stu
       } else if (settledBefore != null) {
         all.putIfAbsent(each.key(), new Failure(Math.max(before, settledBefore), null, true));
       } else {
-        all.put(each.key(), new Failure(position, input == null ? null : UUID.fromString(input), false));
+        all.put(
+            each.key(),
+            new Failure(position, input == null ? null : UUID.fromString(input), false));
       }
     }
     return new FinishedSteps(

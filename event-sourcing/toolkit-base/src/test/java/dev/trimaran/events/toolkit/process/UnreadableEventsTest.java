@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
@@ -303,6 +304,18 @@ class UnreadableEventsTest {
       }
       assertThat(log.read(Read.stream("process:shop-b")).events()).hasSize(1);
     }
+  }
+
+  @Test
+  void aLaterStepDoesNotProveThatAQueuedProcessHasFinishedItsCommands()
+      throws InterruptedException {
+    write(0, "notes", new Noted("a", "audit"), new Noted("a", "audit"));
+    run(OLD);
+    var history = new StepHistory(new StepLog(log, "shop"), "a", name -> name);
+    history.catchUp();
+    var queued = Map.of("a", new FinishedSteps.Failure(0, null, true));
+
+    assertThat(new FinishedSteps(history.end(), 0, queued).before(history)).isZero();
   }
 
   /** Runs a worker for long enough to take the lease of an unresponsive holder. */

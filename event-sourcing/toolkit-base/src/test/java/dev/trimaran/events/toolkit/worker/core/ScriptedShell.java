@@ -49,6 +49,8 @@ final class ScriptedShell {
 
   final List<Long> failingReads = new ArrayList<>();
 
+  final List<Task.Save> saves = new ArrayList<>();
+
   private final Deque<WorkerEffect.Start> commits = new ArrayDeque<>();
   private final Map<String, Running> running = new LinkedHashMap<>();
   private final List<Long> waits = new ArrayList<>();
@@ -206,6 +208,7 @@ final class ScriptedShell {
           page(List.copyOf(log.subList((int) fetch.from(), (int) fetch.before())), fetch.before());
       case Task.Save save -> {
         saved = save.checkpoint();
+        saves.add(save);
         yield Result.OK;
       }
       default -> Result.OK;

@@ -49,6 +49,15 @@ class WindowTest {
   }
 
   @Test
+  void keepsTheLeaseButSavesNoProgressWhileAReloadWaitsForAnotherCall() {
+    var shell = processes(2).append("a", "b").tick().tick(2_500).end("a", Result.REJECTED);
+    shell.saves.clear();
+    shell.tick(ScriptedShell.CLOSE_TIMEOUT_MS - 500);
+    assertThat(shell.calls()).containsExactly("b1");
+    assertThat(shell.saves).isNotEmpty().allMatch(save -> save.checkpoint() == null);
+  }
+
+  @Test
   void makesOneCallAtATimeWithoutThreads() {
     assertThat(handler(8).append("a", "b").accept(new WorkerInput.Wake()).calls())
         .containsExactly("a0");
