@@ -147,7 +147,7 @@ record FinishedSteps(long before, long deliveredBefore, Map<String, Failure> stu
         return before; // The process had gone on to its next event or deadline.
       }
     }
-    return Math.clamp(from, history.chainBefore(before), before);
+    return Math.min(history.unfinished(), Math.clamp(from, history.chainBefore(before), before));
   }
 
   /** Returns whether a worker may still have to execute a command of a process. */

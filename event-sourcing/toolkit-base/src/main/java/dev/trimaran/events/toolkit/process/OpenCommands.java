@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,8 +32,11 @@ final class OpenCommands {
    *
    * @param from the position of the first step that may be unfinished
    * @param executed the results so far, so that neither an outage nor a retry repeats a command
+   * @param running the position of the step whose commands have begun but not finished, or the
+   *     largest long
    */
-  record Work(long from, Map<UUID, Executed> executed, AtomicBoolean isEndReported) {}
+  record Work(
+      long from, Map<UUID, Executed> executed, AtomicBoolean isEndReported, AtomicLong running) {}
 
   private final Set<String> inherited = ConcurrentHashMap.newKeySet();
   private final Map<String, Work> open = new ConcurrentHashMap<>();
@@ -64,12 +68,14 @@ final class OpenCommands {
           inherited.contains(process)
               ? Math.min(finished.before(history), history.end())
               : history.end();
-      work = new Work(from, new ConcurrentHashMap<>(), new AtomicBoolean());
+      work =
+          new Work(
+              from, new ConcurrentHashMap<>(), new AtomicBoolean(), new AtomicLong(Long.MAX_VALUE));
     }
     if (repeated != null
         && repeated.position() < work.from()
         && !isFinished(history, repeated, inputPosition)) {
-      work = new Work(repeated.position(), work.executed(), work.isEndReported());
+      work = new Work(repeated.position(), work.executed(), work.isEndReported(), work.running());
     }
     open.put(process, work);
     return work;

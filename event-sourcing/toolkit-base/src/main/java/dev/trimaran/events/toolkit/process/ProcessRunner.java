@@ -156,7 +156,9 @@ final class ProcessRunner<S, E> {
       }
     }
     List<OwnWrites.Write> basis = writes.withCheckpoint();
-    var outcome = new StepLog.Outcome(finished, rejected, basis.getLast());
+    long running = work.running().get();
+    Long unfinished = running < history.chainBefore(history.end()) ? running : null;
+    var outcome = new StepLog.Outcome(finished, rejected, basis.getLast(), unfinished);
     if (isNew(outcome) && writes.areStored(basis)) {
       write(outcome);
     }
@@ -221,6 +223,7 @@ final class ProcessRunner<S, E> {
   private boolean isNew(StepLog.Outcome outcome) {
     return history.endMarkerRevision() < 0
         && (!outcome.finished().stream().allMatch(history::hasOutcome)
+            || (outcome.unfinished() != null && outcome.unfinished() != history.unfinished())
             || outcome.rejected().keySet().stream()
                 .anyMatch(id -> history.rejectionReason(id) == null));
   }
@@ -250,7 +253,9 @@ final class ProcessRunner<S, E> {
         recorded = history.firstStepFrom(recorded.position() + 1)) {
       writes.add(history.process(), recorded.position(), recorded.eventId());
       if (!history.isFinished(recorded)) {
+        work.running().set(recorded.position());
         execute(recorded, work);
+        work.running().set(Long.MAX_VALUE);
         history.markFinished(recorded);
       }
     }

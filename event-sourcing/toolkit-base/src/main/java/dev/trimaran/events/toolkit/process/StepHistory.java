@@ -60,6 +60,9 @@ final class StepHistory {
   /** The stream alone proves that the steps before this position are finished. */
   private long provenBefore;
 
+  /** See {@link StepLog.Outcome#unfinished}. The next chain shows that the step has finished. */
+  private long unfinished = Long.MAX_VALUE;
+
   private @Nullable KnownEvent newest;
 
   /**
@@ -135,6 +138,7 @@ final class StepHistory {
       StepLog.Outcome outcome = log.outcomeOf(event);
       finished.addAll(outcome.finished());
       rejected.putAll(outcome.rejected());
+      unfinished = Objects.requireNonNullElse(outcome.unfinished(), unfinished);
       return;
     }
     deadlines.apply(step, event);
@@ -152,6 +156,7 @@ final class StepHistory {
         provenBefore = event.position();
       }
       chains.add(event.position());
+      unfinished = Long.MAX_VALUE;
       isLastChainFromEarlierRelease = step.isFromEarlierRelease();
     }
   }
@@ -287,6 +292,11 @@ final class StepHistory {
                 isRejectionOf(step, input) || ProcessStep.skipOf(step.input()).equals(input))
         ? chain
         : -1;
+  }
+
+  /** Returns the position of an unfinished step before the last chain, or the largest long. */
+  long unfinished() {
+    return unfinished;
   }
 
   boolean isLastChainFromEarlierRelease() {

@@ -1,5 +1,6 @@
 package dev.trimaran.events.toolkit.process;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.trimaran.events.toolkit.context.EventContext;
 import dev.trimaran.events.toolkit.context.Metadata;
 import dev.trimaran.events.toolkit.limits.SubjectMetadata;
@@ -55,12 +56,18 @@ final class StepLog {
    * @param rejected the reason for each rejection that the process has failed to handle
    * @param after a write without which this record is void, because a failover can lose the
    *     commands' events just before the record is written
+   * @param unfinished the position of the step in which the process got stuck, if another chain
+   *     follows that step. A log without a guard can store a chain after losing an earlier command
    */
-  record Outcome(List<UUID> finished, Map<UUID, String> rejected, OwnWrites.@Nullable Write after) {
-    static final Outcome NONE = new Outcome(List.of(), Map.of(), null);
+  record Outcome(
+      List<UUID> finished,
+      Map<UUID, String> rejected,
+      OwnWrites.@Nullable Write after,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long unfinished) {
+    static final Outcome NONE = new Outcome(List.of(), Map.of(), null, null);
 
     static Outcome of(UUID command) {
-      return new Outcome(List.of(command), Map.of(), null);
+      return new Outcome(List.of(command), Map.of(), null, null);
     }
   }
 

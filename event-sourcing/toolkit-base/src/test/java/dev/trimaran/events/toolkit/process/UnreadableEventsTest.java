@@ -316,6 +316,12 @@ class UnreadableEventsTest {
     var queued = Map.of("a", new FinishedSteps.Failure(0, null, true));
 
     assertThat(new FinishedSteps(history.end(), 0, queued).before(history)).isZero();
+
+    long first = history.stepsFrom(0).iterator().next().position();
+    var stuck = Map.of("a", new FinishedSteps.Failure(0, null, false));
+    assertThat(new FinishedSteps(history.end(), 0, stuck).before(history)).isGreaterThan(first);
+    history.write(new StepLog.Outcome(List.of(), Map.of(), null, first));
+    assertThat(new FinishedSteps(history.end(), 0, stuck).before(history)).isEqualTo(first);
   }
 
   /** Runs a worker for long enough to take the lease of an unresponsive holder. */
