@@ -6,6 +6,7 @@ import dev.trimaran.raft.core.engine.RaftCore;
 import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.MemberChangeException;
 import dev.trimaran.raft.core.model.View;
+import dev.trimaran.raft.node.model.DiskPriority;
 import dev.trimaran.raft.node.model.Healing;
 import dev.trimaran.raft.node.model.NodeMetrics;
 import java.io.IOException;
@@ -59,6 +60,11 @@ public interface RaftNode extends AutoCloseable {
    * automatically; a retry never causes the command to be applied twice.
    */
   CompletableFuture<StateMachine.Result> propose(byte[] command);
+
+  /** Proposes a command that, depending on its priority, may use the reserve of a full disk. */
+  default CompletableFuture<StateMachine.Result> propose(byte[] command, DiskPriority priority) {
+    return propose(command);
+  }
 
   /**
    * Waits until this node has applied every entry that was committed at the time of the call. Once
@@ -199,8 +205,8 @@ public interface RaftNode extends AutoCloseable {
   NodeMetrics metrics();
 
   /**
-   * Returns whether this node's disk is nearly full. While it is, the node rejects proposals with
-   * {@link RaftException.Reason#DISK_FULL}.
+   * Returns whether this node's disk is nearly full. While it is, the node rejects ordinary
+   * proposals with {@link RaftException.Reason#DISK_FULL}.
    */
   default boolean isDiskFull() {
     return false;

@@ -10,6 +10,7 @@ import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.core.model.View;
 import dev.trimaran.raft.node.RaftException.Reason;
 import dev.trimaran.raft.node.driver.NodeRuntime;
+import dev.trimaran.raft.node.model.DiskPriority;
 import dev.trimaran.raft.node.model.Healing;
 import dev.trimaran.raft.node.model.NodeLimits;
 import dev.trimaran.raft.node.model.NodeMetrics;
@@ -64,8 +65,13 @@ sealed class RunningNode implements RaftNode permits KeptNode {
   }
 
   @Override
-  @SuppressWarnings("unchecked") // MachineAdapter returns only the state machine's results
   public CompletableFuture<StateMachine.Result> propose(byte[] command) {
+    return propose(command, DiskPriority.NORMAL);
+  }
+
+  @Override
+  @SuppressWarnings("unchecked") // MachineAdapter returns only the state machine's results
+  public CompletableFuture<StateMachine.Result> propose(byte[] command, DiskPriority priority) {
     if (command.length > limits.maxCommandBytes()) {
       return failed(
           Reason.TOO_LARGE,
@@ -78,7 +84,7 @@ sealed class RunningNode implements RaftNode permits KeptNode {
     if (runtime.isStopped()) {
       return failed(Reason.STOPPED, "the node has stopped");
     }
-    Pending pending = new Pending(command);
+    Pending pending = new Pending(command, priority);
     if (context.proposals().tryReserve(pending)) {
       context.inbox().add(new Event.Propose(pending));
     }

@@ -21,12 +21,14 @@ import dev.trimaran.raft.node.admission.Admission;
 import dev.trimaran.raft.node.apply.Applier;
 import dev.trimaran.raft.node.kept.LogRepair;
 import dev.trimaran.raft.node.model.Counter;
+import dev.trimaran.raft.node.model.DiskPriority;
 import dev.trimaran.raft.node.requests.Event;
 import dev.trimaran.raft.node.requests.Failure;
 import dev.trimaran.raft.node.requests.NodeContext;
 import dev.trimaran.raft.node.requests.Pending;
 import dev.trimaran.raft.node.requests.Reads;
 import dev.trimaran.raft.node.startup.StartupSync;
+import dev.trimaran.raft.node.wal.WalConfig;
 import dev.trimaran.raft.node.wire.Frame;
 import java.util.ArrayList;
 import java.util.List;
@@ -342,11 +344,8 @@ public final class Driver implements Poller {
       context.proposals().fail(pending, Failure.STOPPED, "the node is closing");
     } else if (quorumLoss != null) {
       context.proposals().fail(pending, Failure.NO_LEADER, quorumLoss);
-    } else if (lowOnSpace) {
-      reject(
-          pending,
-          Failure.DISK_FULL,
-          "the disk of this node is nearly full; free space on it, then try again");
+    } else if (lowOnSpace && !components.wal().tryUseReserve(pending.priority, pending.bytes)) {
+      reject(pending, Failure.DISK_FULL, diskFullMessage(pending.priority));
     } else if (view.committed() - components.applier().applied() > maxApplyLag) {
       reject(
           pending,
@@ -357,6 +356,15 @@ public final class Driver implements Poller {
     } else {
       context.proposals().add(pending);
     }
+  }
+
+  private String diskFullMessage(DiskPriority priority) {
+    WalConfig wal = context.config().wal();
+    return "the disk of this node is nearly full"
+        + (priority == DiskPriority.NORMAL ? "" : ", and its reserve has no room for this command")
+        + "; try again when more than "
+        + Math.ceilDiv(Math.max(wal.lowWaterBytes(), wal.segmentBytes()), 1 << 20)
+        + " MiB are free";
   }
 
   private void submit(Reads.Call call) {
@@ -416,7 +424,7 @@ public final class Driver implements Poller {
     if (components.repair() != null) {
       components.repair().tick();
     }
-    if (ticksUntilSpaceCheck <= 0) {
+    if (ticksUntilSpaceCheck <= 0 || (!lowOnSpace && components.wal().isBelowLowWater())) {
       ticksUntilSpaceCheck = SPACE_CHECK_TICKS;
       components.wal().checkSpace();
       components.admission().checkSpace();

@@ -303,7 +303,7 @@ public final class NodeRuntime {
         .execute(() -> {
           if (segments.lastFull(Long.MAX_VALUE) >= index) {
             sealed.complete(null);
-          } else if (wal.isLowOnSpace()) {
+          } else if (!wal.maySealEarly()) {
             sealed.completeExceptionally(
                 new IOException("the disk has no room for another log segment"));
           } else {

@@ -2,6 +2,7 @@ package dev.trimaran.raft.node.requests;
 
 import dev.trimaran.base.memory.HeapSizes;
 import dev.trimaran.raft.core.model.Proposal;
+import dev.trimaran.raft.node.model.DiskPriority;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +13,9 @@ public final class Pending {
   private static final int OVERHEAD_BYTES = 256;
 
   /** The heap that the proposal uses. */
-  final long bytes;
+  public final long bytes;
+
+  public final DiskPriority priority;
 
   /** The command, which is replaced by an empty array once {@link #proposal} has a copy. */
   byte[] command;
@@ -37,7 +40,8 @@ public final class Pending {
   /** Whether the last rejection came from an overloaded leader. */
   boolean overloaded;
 
-  public Pending(byte[] command) {
+  public Pending(byte[] command, DiskPriority priority) {
+    this.priority = priority;
     this.command = command;
     this.bytes = HeapSizes.ofArray(command.length + OVERHEAD_BYTES);
   }

@@ -251,6 +251,15 @@ final class Segments {
     }
   }
 
+  /** Returns the current free space, or 0 after an error. */
+  long usableBytes() {
+    try {
+      return disk.usableBytes();
+    } catch (IOException e) {
+      return 0;
+    }
+  }
+
   boolean lowOnSpace() {
     return lowOnSpace;
   }

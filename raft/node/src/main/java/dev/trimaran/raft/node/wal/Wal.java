@@ -7,6 +7,7 @@ import dev.trimaran.base.port.World;
 import dev.trimaran.raft.core.model.Entry;
 import dev.trimaran.raft.core.model.HardState;
 import dev.trimaran.raft.core.model.SnapshotMeta;
+import dev.trimaran.raft.node.model.DiskPriority;
 import dev.trimaran.raft.node.model.StorageIdentity;
 import dev.trimaran.raft.node.model.SyncTimes;
 import java.io.IOException;
@@ -58,6 +59,7 @@ public final class Wal {
   private final WalConfig config;
   private final Segments segments;
   private final PreallocatedSegments preallocated;
+  private final DiskReserve reserve;
   private final SyncTimes syncTimes;
   private final EndFile endFile;
   private final Listener listener;
@@ -122,8 +124,9 @@ public final class Wal {
     this.nextSequence = recovered.tail().nextSequence();
     this.lastCrc = recovered.tail().lastCrc();
     this.preallocated =
-        new PreallocatedSegments(world.disk(), config, loop, this::flush, this::fail);
+        new PreallocatedSegments(world.disk(), config, loop, this::onSegmentReady, this::fail);
     this.segments = new Segments(world, config, context.identity(), recovered, preallocated);
+    this.reserve = new DiskReserve(config, segments, preallocated);
     preallocated.open(recovered.tail().nextNumber());
   }
 
@@ -203,12 +206,23 @@ public final class Wal {
   /** Rechecks the free disk space and updates {@code wal/end}. Called periodically. */
   public void checkSpace() {
     preallocated.retry();
+    reserve.onPeriodicCheck();
+    measureSpace();
+    writeEndFile();
+  }
+
+  /** Fast writers can fill several segments between two periodic checks. */
+  private void onSegmentReady() {
+    measureSpace();
+    flush();
+  }
+
+  private void measureSpace() {
     try {
       segments.checkSpace();
     } catch (NoSuchFileException e) {
       checkFailure(e);
     }
-    writeEndFile();
   }
 
   private void writeEndFile() {
@@ -220,6 +234,21 @@ public final class Wal {
   /** Returns whether new proposals should be rejected because the disk is nearly full. */
   public boolean isLowOnSpace() {
     return preallocated.blocked() || segments.lowOnSpace();
+  }
+
+  /** Returns whether the last measurement found less free space than the configured minimum. */
+  public boolean isBelowLowWater() {
+    return segments.lowOnSpace();
+  }
+
+  /** Returns whether a command may be proposed although the disk is nearly full, and counts it. */
+  public boolean tryUseReserve(DiskPriority priority, long bytes) {
+    return reserve.tryUse(priority, bytes);
+  }
+
+  /** Returns whether the disk has room for sealing the active segment early and rewriting it. */
+  public boolean maySealEarly() {
+    return !isLowOnSpace() || reserve.mayStartSegment();
   }
 
   /** Returns the size of the buffer in which batches are encoded. */
