@@ -2,6 +2,7 @@ package dev.trimaran.raft.kv.api;
 
 import dev.trimaran.raft.kv.model.KvError;
 import dev.trimaran.raft.node.RaftException;
+import dev.trimaran.raft.node.wal.WalConfig;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.EnumMap;
@@ -24,7 +25,10 @@ final class Statuses {
   private static final StatusRuntimeException DISK_FULL =
       new Stackless(
           nodeUnavailable(
-              "the disk of this node is nearly full; use another node, or free space on the disk"));
+              "the disk of this node is nearly full, so it also rejects deletions; use another node, or"
+                  + " enlarge the disk or remove other files until "
+                  + (WalConfig.DEFAULT.lowWaterBytes() >> 20)
+                  + " MiB plus the size of the store, for its next snapshot, are free"));
 
   /** Clients do not repeat a request after the code UNKNOWN. */
   static final StatusRuntimeException RESPONSE_DISCARDED =

@@ -239,8 +239,9 @@ class KvServiceTest {
         Code.RESOURCE_EXHAUSTED, "etcdserver: too many requests", () -> kv.put(put("a", "1")));
     fixture.node.fail(RaftException.Reason.DISK_FULL);
     String full =
-        "trimaran: node unavailable: the disk of this node is nearly full; use another node,"
-            + " or free space on the disk";
+        "trimaran: node unavailable: the disk of this node is nearly full, so it also rejects"
+            + " deletions; use another node, or enlarge the disk or remove other files until 256 MiB"
+            + " plus the size of the store, for its next snapshot, are free";
     assertRefused(Code.UNAVAILABLE, full, () -> kv.put(put("a", "1")));
     fixture.node.fail(RaftException.Reason.TRANSFER);
     assertRefused(Code.UNAVAILABLE, "etcdserver: leader changed", () -> kv.put(put("a", "1")));
