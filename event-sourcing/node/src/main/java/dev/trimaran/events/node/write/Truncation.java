@@ -3,6 +3,7 @@ package dev.trimaran.events.node.write;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.base.port.Randomness;
+import dev.trimaran.events.core.codec.MetadataJson;
 import dev.trimaran.events.core.model.CommandResult;
 import dev.trimaran.events.core.model.ContentType;
 import dev.trimaran.events.core.model.Direction;
@@ -20,7 +21,10 @@ import dev.trimaran.events.node.model.EventReader.StreamPage;
 import dev.trimaran.events.node.model.EventWriter;
 import dev.trimaran.raft.node.RaftException;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +39,9 @@ public final class Truncation {
   /** The maximum number of attempts if the metadata keeps changing. */
   private static final int MAX_ATTEMPTS = 10;
 
-  private static final String TRUNCATED_FROM = "{\"truncatedFrom\":";
+  /** The event metadata of a document that records where the stream's deleted events end. */
+  private static final Pattern TRUNCATED_FROM =
+      Pattern.compile("\\{\"truncatedFrom\":(\\d{1,18})}");
 
   private final EventReader reader;
   private final Randomness randomness;
@@ -64,8 +70,7 @@ public final class Truncation {
   private CommandResult writeUntilSettled(
       EventWriter writer, StreamAppend guard, long revision, long created) throws IOException {
     for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-      CommandResult result =
-          write(writer, guard, latest(guard.stream()).truncated(revision), created);
+      CommandResult result = write(writer, guard, before(guard.stream(), revision), created);
       if (result != null) {
         return result;
       }
@@ -132,6 +137,82 @@ public final class Truncation {
   }
 
   /**
+   * Amends the writes of a command so that the deleted events of a stream stay hidden. This method
+   * blocks while it reads the current metadata.
+   *
+   * <p>A client may lower a {@code $tb} that it has set itself. Each metadata event of a recreated
+   * stream therefore records the revision below which {@code $tb} cannot go. A stream that was
+   * recreated by an import, or by release 0.7.0 or earlier, has no such record. A stream of links
+   * has no revisions of its own, so new metadata undoes its deletion.
+   *
+   * @param index the write that replaces the stream's metadata, or -1 if there is none
+   */
+  void keepDeleted(String stream, List<StreamAppend> writes, int index) throws IOException {
+    // In this order, a deletion after the first read fails the write, and the last read shows an
+    // append after the second.
+    LatestMetadata latest = latest(stream);
+    StreamState state = reader.state(stream);
+    long current = reader.metadata(stream).truncateBefore();
+    boolean isDeleted = current == StreamMetadata.DELETED;
+    if (state.kind() == StreamState.Kind.TOMBSTONED || (index < 0 && !isDeleted)) {
+      return;
+    }
+    long min = isDeleted ? state.revision() + 1 : Math.min(current, latest.deletedBefore());
+    if (index < 0) {
+      writes.add(latest.truncated(min, truncatedFrom(min)));
+      return;
+    }
+    StreamAppend write = writes.get(index);
+    ProposedEvent event = write.events().getLast();
+    long requested = MetadataJson.read(event.data()).truncateBefore();
+    if (requested == StreamMetadata.DELETED) {
+      return;
+    }
+    if (!isDeleted && requested >= min && Math.max(0, truncatedFrom(event.metadata())) >= min) {
+      writes.add(latest.followedBy(List.of()));
+      return;
+    }
+    byte[] document = MetadataDocument.withTruncateBefore(event.data(), Math.max(requested, min));
+    if (isDeleted || event.metadata().length > 0) {
+      writes.add(latest.followedBy(List.of(newEvent(document, truncatedFrom(min)))));
+      return;
+    }
+    // KurrentDB adds no event here, so clients expect their own event to be the last.
+    List<ProposedEvent> events = new ArrayList<>(write.events());
+    events.set(
+        events.size() - 1,
+        new ProposedEvent(
+            event.id(),
+            event.type(),
+            ContentType.JSON,
+            document,
+            truncatedFrom(min),
+            event.tags()));
+    writes.set(index, new StreamAppend(write.stream(), write.expected(), events));
+    writes.add(latest.followedBy(List.of()));
+  }
+
+  private static byte[] truncatedFrom(long revision) {
+    return ("{\"truncatedFrom\":" + revision + "}").getBytes(UTF_8);
+  }
+
+  /** Returns the revision in an event's metadata, or -1 if there is none. */
+  private static long truncatedFrom(byte[] eventMetadata) {
+    Matcher matcher = TRUNCATED_FROM.matcher(new String(eventMetadata, UTF_8));
+    return matcher.matches() ? Long.parseLong(matcher.group(1)) : -1;
+  }
+
+  private ProposedEvent newEvent(byte[] document, byte[] eventMetadata) {
+    return new ProposedEvent(
+        EventId.random(randomness),
+        StreamMetadata.EVENT_TYPE,
+        ContentType.JSON,
+        document,
+        eventMetadata,
+        List.of());
+  }
+
+  /**
    * Builds the metadata write that sets {@code $tb}, without submitting it. This method blocks
    * while it reads the current metadata.
    *
@@ -175,9 +256,15 @@ public final class Truncation {
      * because a snapshot survives only a truncation.
      */
     byte[] origin(long truncateBefore) {
-      return new String(eventMetadata, UTF_8).startsWith(TRUNCATED_FROM)
-          ? eventMetadata
-          : (TRUNCATED_FROM + truncateBefore + "}").getBytes(UTF_8);
+      return truncatedFrom(eventMetadata) >= 0 ? eventMetadata : truncatedFrom(truncateBefore);
+    }
+
+    /** Returns an upper bound for the end of the deleted events, or 0 if none is recorded. */
+    long deletedBefore() {
+      // An append that was not amended recreates a stream without changing its document.
+      return MetadataJson.read(document).truncateBefore() == StreamMetadata.DELETED
+          ? StreamMetadata.DELETED
+          : Math.max(0, truncatedFrom(eventMetadata));
     }
 
     /** Returns the write that replaces this metadata with a new {@code $tb}. */
@@ -186,17 +273,15 @@ public final class Truncation {
     }
 
     StreamAppend truncated(long before, byte[] origin) {
-      var event =
-          new ProposedEvent(
-              EventId.random(randomness),
-              StreamMetadata.EVENT_TYPE,
-              ContentType.JSON,
-              MetadataDocument.withTruncateBefore(document, before),
-              origin,
-              List.of());
+      byte[] changed = MetadataDocument.withTruncateBefore(document, before);
+      return followedBy(List.of(newEvent(changed, origin)));
+    }
+
+    /** Returns a write that is rejected if the metadata has changed. */
+    StreamAppend followedBy(List<ProposedEvent> events) {
       ExpectedRevision expected =
           revision < 0 ? ExpectedRevision.NO_STREAM : ExpectedRevision.exactly(revision);
-      return new StreamAppend(stream, expected, List.of(event));
+      return new StreamAppend(stream, expected, events);
     }
   }
 }

@@ -1,7 +1,10 @@
 package dev.trimaran.events.node.write;
 
+import dev.trimaran.events.core.append.ExpectedRevisions;
 import dev.trimaran.events.core.model.CommandResult;
+import dev.trimaran.events.core.model.CommandResult.Violation;
 import dev.trimaran.events.core.model.EventCommand;
+import dev.trimaran.events.core.model.ExpectedRevision;
 import dev.trimaran.events.core.model.ImportedEvent;
 import dev.trimaran.events.core.model.StreamAppend;
 import dev.trimaran.events.core.model.StreamMetadata;
@@ -14,26 +17,38 @@ import dev.trimaran.events.node.model.ReadMeter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /**
- * Restores a soft-deleted stream when a client appends to it. A soft delete is recorded in the
- * {@code $tb} (truncate before) field of the stream's metadata. This writer extends the append so
- * that it also sets {@code $tb} to the first new revision. Without that update, the metadata would
- * still mark the stream as deleted. A client that edited the metadata and wrote it back would then
- * delete the stream again.
+ * Recreates a soft-deleted stream when a client writes its events or its metadata, and keeps the
+ * deleted events hidden. A soft delete is recorded only in the {@code $tb} (truncate before) field
+ * of the stream's metadata, and the state machine's rules cannot change. This writer therefore
+ * amends the command:
  *
- * <p>While the extended append is being written, other commands for the stream wait, so that each
+ * <ul>
+ *   <li>A write to a deleted stream also sets {@code $tb} to the next revision, as in KurrentDB.
+ *       Otherwise new metadata would restore the deleted events, and a client that wrote the old
+ *       metadata back would delete the stream again.
+ *   <li>Later metadata cannot lower {@code $tb} below that revision; see {@link
+ *       Truncation#keepDeleted}.
+ *   <li>This node may not have applied a deletion yet. Each amendment therefore expects the
+ *       revision of the metadata on which it is based, and is repeated if the metadata has changed.
+ * </ul>
+ *
+ * <p>While an amended command is being written, other commands for its streams wait, so that each
  * caller's commands stay in order.
  */
 public final class UndeletingWriter implements EventWriter {
 
-  /** The maximum number of attempts if other clients keep deleting and restoring the stream. */
-  private static final int MAX_ATTEMPTS = 3;
+  /** The maximum number of attempts if the metadata keeps changing. */
+  private static final int MAX_ATTEMPTS = 10;
 
   /** The caller may be an event loop, so it makes only a few lookups. */
   static final int MAX_INLINE_LOOKUPS = 100;
@@ -43,12 +58,20 @@ public final class UndeletingWriter implements EventWriter {
   private final EventWriter writer;
   private final EventReader reader;
   private final Truncation truncation;
+  private final Executor executor;
   private final StreamQueue queue = new StreamQueue();
 
   public UndeletingWriter(EventWriter writer, EventReader reader, Truncation truncation) {
+    this(writer, reader, truncation, Thread::startVirtualThread);
+  }
+
+  /** Creates a writer that reads metadata on the given executor, which may wait for the disk. */
+  public UndeletingWriter(
+      EventWriter writer, EventReader reader, Truncation truncation, Executor executor) {
     this.writer = writer;
     this.reader = reader;
     this.truncation = truncation;
+    this.executor = executor;
   }
 
   @Override
@@ -57,126 +80,179 @@ public final class UndeletingWriter implements EventWriter {
     boolean mustWait =
         lookups > MAX_INLINE_LOOKUPS || (!queue.isEmpty() && queue.containsAny(streams(command)));
     try {
-      if (!mustWait && deletedStreams(command).isEmpty()) {
+      if (!mustWait && streamsToAmend(command).isEmpty()) {
         return writer.write(command);
       }
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
     }
     ReadMeter.reserve((long) lookups * QUEUED_STREAM_BYTES);
-    var result = new CompletableFuture<CommandResult>();
     var submitted = new CompletableFuture<Void>();
-    CompletableFuture<Void> turn = queue.join(streams(command), submitted);
-    Thread.ofVirtual()
-        .start(() -> {
-          try {
-            turn.join();
-            WriteMemory.hold(
-                    reader.callMemory(),
-                    () -> {
-                      submit(command, result);
-                      return result;
-                    })
-                .whenComplete((unused, failure) -> {
-                  if (failure != null) {
-                    result.completeExceptionally(failure);
-                  }
-                });
-          } catch (RuntimeException e) {
-            result.completeExceptionally(e);
-          } catch (IOException e) {
-            result.completeExceptionally(new UncheckedIOException(e));
-          } finally {
-            submitted.complete(null);
-          }
-        });
+    return queue
+        .join(streams(command), submitted)
+        .thenComposeAsync(unused -> submit(command, submitted, MAX_ATTEMPTS), executor)
+        .whenComplete((result, failure) -> submitted.complete(null));
+  }
+
+  /** Returns the queues of a command. A stream shares its queue with its metadata. */
+  private static Set<String> streams(EventCommand command) {
+    Stream<String> names =
+        switch (command) {
+          case EventCommand.Append append -> append.writes().stream().map(StreamAppend::stream);
+          case EventCommand.Tombstone tombstone -> Stream.of(tombstone.stream());
+          case EventCommand.Import imported ->
+              imported.events().stream().map(ImportedEvent::stream);
+        };
+    return names
+        .map(name -> StreamNames.isMetadata(name) ? StreamNames.describedStream(name) : name)
+        .collect(Collectors.toSet());
+  }
+
+  private CompletableFuture<CommandResult> submit(
+      EventCommand command, CompletableFuture<Void> submitted, int attempts) {
+    try {
+      return WriteMemory.hold(
+          reader.callMemory(),
+          () ->
+              command instanceof EventCommand.Append append
+                  ? amend(append, submitted, attempts)
+                  : writeUnchanged(command, submitted));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private CompletableFuture<CommandResult> writeUnchanged(
+      EventCommand command, CompletableFuture<Void> submitted) {
+    CompletableFuture<CommandResult> result = writer.write(command);
+    submitted.complete(null);
     return result;
   }
 
-  private static Set<String> streams(EventCommand command) {
-    return switch (command) {
-      case EventCommand.Append append ->
-          append.writes().stream().map(StreamAppend::stream).collect(Collectors.toSet());
-      case EventCommand.Tombstone tombstone -> Set.of(tombstone.stream());
-      case EventCommand.Import imported ->
-          imported.events().stream().map(ImportedEvent::stream).collect(Collectors.toSet());
-    };
-  }
-
-  private void submit(EventCommand command, CompletableFuture<CommandResult> result)
+  private CompletableFuture<CommandResult> amend(
+      EventCommand.Append append, CompletableFuture<Void> submitted, int attempts)
       throws IOException {
-    if (command instanceof EventCommand.Append append) {
-      for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-        List<String> deleted = deletedStreams(append);
-        if (deleted.isEmpty()) {
-          break;
-        }
-        CommandResult outcome = writeWithMetadata(append, deleted);
-        if (outcome != null) {
-          result.complete(outcome);
-          return;
-        }
-      }
+    MetadataRules.check(append); // An amendment would repair malformed metadata.
+    int requested = append.writes().size();
+    List<StreamAppend> writes = new ArrayList<>(append.writes());
+    for (Map.Entry<String, Integer> stream : streamsToAmend(append).entrySet()) {
+      truncation.keepDeleted(stream.getKey(), writes, stream.getValue());
     }
-    writer
-        .write(command)
-        .whenComplete((written, failure) -> {
-          if (failure == null) {
-            result.complete(written);
-          } else {
-            result.completeExceptionally(failure);
-          }
-        });
+    if (writes.size() == requested) {
+      return writeUnchanged(append, submitted);
+    }
+    try {
+      return writer
+          .write(new EventCommand.Append(append.created(), writes, append.condition()))
+          .thenComposeAsync(
+              result ->
+                  result instanceof CommandResult.Refused rejected
+                      ? onRejected(append, rejected, submitted, attempts - 1)
+                      : CompletableFuture.completedFuture(asRequested(result, writes, requested)),
+              executor);
+    } catch (IllegalArgumentException e) {
+      if (replacesMetadata(append)) {
+        throw e;
+      }
+      return writeUnchanged(append, submitted); // The amendment exceeds the command's limits.
+    }
   }
 
   /**
-   * Writes the command together with the metadata update. Returns null if the command must be
-   * retried or written without the update.
+   * Continues after an amended command was rejected. The command may be a retry, which is only
+   * recognized without the amendment. An unchanged command is safe if it has no metadata, because
+   * the state machine then hides the deleted events, or if it cannot be recorded.
    */
-  private @Nullable CommandResult writeWithMetadata(
-      EventCommand.Append append, List<String> deleted) throws IOException {
+  private CompletableFuture<CommandResult> onRejected(
+      EventCommand.Append append,
+      CommandResult.Refused rejected,
+      CompletableFuture<Void> submitted,
+      int attempts) {
+    int requested = append.writes().size();
+    if (rejected.violations().stream()
+        .anyMatch(violation -> violation.index() < requested && isPermanent(violation))) {
+      return writeUnchanged(append, submitted);
+    }
+    Violation last = rejected.violations().getLast();
+    boolean isOutdated = last.index() >= requested;
+    if (isOutdated && attempts > 0) {
+      return submit(append, submitted, attempts);
+    }
+    if (!replacesMetadata(append)) {
+      return writeUnchanged(append, submitted);
+    }
+    if (isOutdated) {
+      throw Truncation.tooManyConflicts(StreamNames.describedStream(last.stream()));
+    }
+    return recognizeRetry(append, rejected);
+  }
+
+  /**
+   * Returns the original result of a retry, and otherwise the rejection. The state machine looks
+   * for a retry before it checks expectations, so a guard that always fails prevents a new write.
+   */
+  private CompletableFuture<CommandResult> recognizeRetry(
+      EventCommand.Append append, CommandResult.Refused rejected) {
     List<StreamAppend> writes = new ArrayList<>(append.writes());
-    for (String stream : deleted) {
-      writes.add(truncation.before(stream, reader.state(stream).revision() + 1));
-    }
-    try {
-      var command = new EventCommand.Append(append.created(), writes, append.condition());
-      return switch (writer.write(command).join()) {
-        case CommandResult.Written written -> withoutMetadataWrites(written, deleted.size());
-        case CommandResult.ConditionFailed failed -> failed;
-        // Either an expected revision did not match (the client's or the metadata stream's), or the
-        // append is a retry. In each case, writing the command without the metadata update produces
-        // the correct result.
-        case CommandResult.Refused ignored -> null;
-      };
-    } catch (IllegalArgumentException e) {
-      return null; // adding the metadata would exceed the command limits
-    }
+    StreamAppend metadata =
+        writes.stream().filter(UndeletingWriter::replacesMetadata).findFirst().orElseThrow();
+    writes.add(new StreamAppend(metadata.stream(), ExpectedRevision.TOMBSTONED, List.of()));
+    return writer
+        .write(new EventCommand.Append(append.created(), writes, append.condition()))
+        .thenApply(result ->
+            result instanceof CommandResult.Refused
+                ? rejected
+                : asRequested(result, writes, writes.size() - 1));
   }
 
-  /** Removes the metadata writes from a result, so that it matches the client's request. */
-  private static CommandResult withoutMetadataWrites(CommandResult.Written written, int added) {
-    int requestedWrites = written.written().size() - added;
+  /** Returns whether a write of metadata expects a state that has passed. */
+  private static boolean isPermanent(Violation violation) {
+    long expected = violation.expected() instanceof ExpectedRevision.Exactly(long at) ? at : -1;
+    return StreamNames.isMetadata(violation.stream())
+        && violation.actual().revision() > expected
+        && !ExpectedRevisions.isMet(violation.expected(), violation.actual());
+  }
+
+  /** Removes the added writes from a result, so that it matches the client's request. */
+  private static CommandResult asRequested(
+      CommandResult result, List<StreamAppend> writes, int requested) {
+    if (!(result instanceof CommandResult.Written written)) {
+      return result;
+    }
+    int added = writes.stream().skip(requested).mapToInt(write -> write.events().size()).sum();
     return new CommandResult.Written(
-        written.written().subList(0, requestedWrites),
-        written.position() - added,
-        written.repeated());
+        written.written().subList(0, requested), written.position() - added, written.repeated());
   }
 
-  private List<String> deletedStreams(EventCommand command) throws IOException {
-    List<String> deletedStreams = List.of();
+  /**
+   * Returns the streams whose deleted events a command could affect. Each has the index of the last
+   * write that replaces its metadata, or -1.
+   */
+  private Map<String, Integer> streamsToAmend(EventCommand command) throws IOException {
     if (!(command instanceof EventCommand.Append append)) {
-      return deletedStreams;
+      return Map.of();
     }
-    for (StreamAppend write : append.writes()) {
-      if (!write.events().isEmpty()
-          && !StreamNames.isMetadata(write.stream())
-          && isDeleted(write.stream())) {
-        deletedStreams = deletedStreams.isEmpty() ? new ArrayList<>() : deletedStreams;
-        deletedStreams.add(write.stream());
+    Map<String, Integer> streams = new LinkedHashMap<>();
+    for (int i = 0; i < append.writes().size(); i++) {
+      StreamAppend write = append.writes().get(i);
+      if (replacesMetadata(write)) {
+        streams.put(StreamNames.describedStream(write.stream()), i);
+      } else if (!write.events().isEmpty() && isDeleted(write.stream())) {
+        streams.putIfAbsent(write.stream(), -1);
       }
     }
-    return deletedStreams;
+    return streams;
+  }
+
+  private static boolean replacesMetadata(EventCommand.Append append) {
+    return append.writes().stream().anyMatch(UndeletingWriter::replacesMetadata);
+  }
+
+  /** A stream's first metadata needs no amendment, because a deletion also writes metadata. */
+  private static boolean replacesMetadata(StreamAppend write) {
+    return StreamNames.isMetadata(write.stream())
+        && !write.events().isEmpty()
+        && !write.expected().equals(ExpectedRevision.NO_STREAM);
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.trimaran.events.node.api;
 
 import static dev.trimaran.events.node.api.KurrentFixture.failure;
 import static dev.trimaran.events.node.api.KurrentFixture.get;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.random.SeededRandomness;
@@ -18,6 +19,7 @@ import dev.trimaran.events.node.write.Truncation;
 import dev.trimaran.events.node.write.UndeletingWriter;
 import io.grpc.StatusRuntimeException;
 import io.kurrent.dbclient.DeleteStreamOptions;
+import io.kurrent.dbclient.EventData;
 import io.kurrent.dbclient.ReadStreamOptions;
 import io.kurrent.dbclient.StreamDeletedException;
 import io.kurrent.dbclient.StreamMetadata;
@@ -67,6 +69,41 @@ final class KurrentDeletesTest extends KurrentCase {
     failure(
         fixture.append("a", StreamState.streamRevision(1), 5, 6),
         WrongExpectedVersionException.class);
+    failure(client.readStream("a", ReadStreamOptions.get()), StreamNotFoundException.class);
+  }
+
+  @Test
+  void metadataRecreatesADeletedStreamWithoutItsEvents() throws IOException {
+    StreamMetadata limit = new StreamMetadata();
+    limit.setMaxCount(100L);
+    get(fixture.append("a", StreamState.any(), 0, 3));
+    get(client.deleteStream("a"));
+
+    // As in KurrentDB, a second event sets $tb, and the result describes the client's event.
+    WriteResult first = get(client.setStreamMetadata("a", limit));
+    assertThat(first.getNextExpectedRevision()).isEqualTo(StreamState.streamRevision(1));
+    assertThat(fixture.node.node().reader().state("$$a").revision()).isEqualTo(2);
+    assertThat(get(client.getStreamMetadata("a")).getTruncateBefore()).isEqualTo(3);
+    assertThat(all("a")).isEmpty();
+
+    get(fixture.append("a", StreamState.streamRevision(2), 3, 6));
+    for (long before : new long[] {5, 0}) {
+      limit.setTruncateBefore(before);
+      get(client.setStreamMetadata("a", limit));
+      assertThat(all("a")).isEqualTo(range((int) Math.max(3, before), 6));
+    }
+    assertThat(fixture.node.node().reader().state("$$a").revision()).isEqualTo(4);
+    assertThat(get(client.getStreamMetadata("a")).getMaxCount()).isEqualTo(100);
+  }
+
+  @Test
+  void aRetriedWriteOfMetadataDoesNotRecreateADeletedStream() {
+    get(fixture.append("a", StreamState.any(), 0, 3));
+    EventData limit = EventData.builderAsJson("$metadata", "{}".getBytes(UTF_8)).build();
+    WriteResult first = get(client.appendToStream("$$a", limit));
+    get(client.deleteStream("a"));
+    WriteResult retry = get(client.appendToStream("$$a", limit));
+    assertThat(retry.getNextExpectedRevision()).isEqualTo(first.getNextExpectedRevision());
     failure(client.readStream("a", ReadStreamOptions.get()), StreamNotFoundException.class);
   }
 
