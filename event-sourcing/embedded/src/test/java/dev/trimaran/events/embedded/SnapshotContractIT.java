@@ -298,6 +298,23 @@ class SnapshotContractIT {
   }
 
   @Test
+  void metadataRestoresNeitherDeletedEventsNorTheirSnapshot() {
+    store.snapshot(stream, SUM);
+    log.delete(stream, ExpectedRevision.ANY);
+    for (int paid = 0; paid < 3; paid++) {
+      write("$$" + stream, "$metadata", "{\"$maxCount\":100}");
+      assertThat(log.read(Read.stream(stream)).events()).hasSize(paid);
+      pay(8);
+      if (!(log instanceof MemoryEventLog)) { // Its new metadata has no record of the deletion.
+        assertThat(amount(euros, SUMS)).isEqualTo(8 * (paid + 1));
+      }
+    }
+    log.truncate(stream, 4);
+    write("$$" + stream, "$metadata", "{}");
+    assertThat(log.read(Read.stream(stream)).events()).allMatch(event -> event.revision() >= 3);
+  }
+
+  @Test
   void aRecreatedStreamDoesNotUseItsOldSnapshots() {
     snapshotAndTruncate(3);
     log.delete(stream, ExpectedRevision.ANY);

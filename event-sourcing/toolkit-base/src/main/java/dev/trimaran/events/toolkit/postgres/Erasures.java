@@ -21,7 +21,7 @@ record Erasures(Schema schema, Duration lockTimeout) {
 
   long scavenge(Connection connection, long first) throws SQLException {
     // Earlier functions erase the only snapshot of a truncated stream.
-    schema.require(connection, Schema.FUNCTIONS, "a scavenge");
+    schema.require(connection, Schema.APPEND_IN_TRANSACTION, "a scavenge");
     return (Long) call(connection, "scavenge", first, first + RANGE - 1);
   }
 

@@ -24,7 +24,7 @@ final class Schema {
    * The version of the functions. Increase it with every change of their scripts. A released
    * function keeps its signature and its results, because older instances go on calling it.
    */
-  static final int FUNCTIONS = 4;
+  static final int FUNCTIONS = 5;
 
   /** The version that added subjects, erasure, {@code has_event} and the view. */
   static final int ERASURE = 2;
@@ -175,7 +175,8 @@ final class Schema {
       return "erasure and the view events_json are unavailable";
     }
     if (has(GUARDED_APPEND) && !isSampled(connection)) {
-      return "commands and projections are slower";
+      return (has(APPEND_IN_TRANSACTION) ? "" : "commands and projections are slower, and ")
+          + "writing a stream's metadata can restore its deleted events";
     }
     String samples = "erased data can remain in pg_stats";
     return hasRows(connection, eventsWhere("relrowsecurity"))

@@ -41,32 +41,52 @@ DECLARE
   document json;
   tb bigint;
   latest {schema}.events;
+  -- The end of the stream's deleted events, if a new document must record it.
+  deleted_before bigint;
+  truncated_from constant text := '^[{]"truncatedFrom":([0-9]{1,18})[}]$';
 BEGIN
   IF name LIKE '$%' THEN
+    SELECT * INTO latest FROM {schema}.events WHERE stream = name AND revision = first_revision - 1;
     name := substr(name, 3);
     document := convert_from(last_data, 'UTF8');
     tb := coalesce(document ->> '$tb', '0');
+    -- As in a cluster, metadata cannot lower $tb below the end of the deleted events.
+    SELECT CASE
+        WHEN l.deleted THEN (SELECT e.revision + 1 FROM {schema}.events e
+          WHERE e.stream = name AND e.position + 0 < last_position ORDER BY e.revision DESC LIMIT 1)
+        WHEN convert_from(latest.data, 'UTF8')::json ->> '$tb' = '9223372036854775807' THEN l.truncate_before
+        ELSE least(l.truncate_before,
+          coalesce(substring(encode(latest.metadata, 'escape') FROM truncated_from)::bigint, 0)) END
+      INTO deleted_before FROM {schema}.stream_limits l WHERE l.stream = name;
+    IF tb = 9223372036854775807 OR deleted_before <= least(tb, coalesce((
+        SELECT substring(encode(e.metadata, 'escape') FROM truncated_from)::bigint
+        FROM {schema}.events e WHERE e.position = last_position), 0)) THEN
+      deleted_before := NULL;
+    END IF;
+    tb := greatest(tb, deleted_before);
     INSERT INTO {schema}.stream_limits
       VALUES (name, (document ->> '$maxCount')::bigint, tb, tb = 9223372036854775807)
       ON CONFLICT (stream) DO UPDATE
       SET max_count = excluded.max_count, truncate_before = tb, deleted = excluded.deleted;
   ELSE
     UPDATE {schema}.stream_limits SET deleted = false, truncate_before = first_revision
-      WHERE stream = name AND deleted;
-    IF FOUND THEN
-      SELECT * INTO latest FROM {schema}.events WHERE stream = '$$' || name ORDER BY revision DESC LIMIT 1;
-      -- As in a cluster, a new document records the revival. Otherwise, a client that edits the
-      -- metadata would delete the stream again. A later document in the same append takes precedence.
-      IF latest.position < last_position THEN
-        head := head + 1;
-        INSERT INTO {schema}.events
-          SELECT head, latest.revision + 1, date_trunc('milliseconds', clock_timestamp()),
-            gen_random_uuid(), true, latest.stream, latest.type, '{}',
-            convert_to('{' || string_agg(to_json(key)::text || ':'
-              || CASE key WHEN '$tb' THEN first_revision::text ELSE value::text END, ',') || '}', 'UTF8'),
-            ''
-          FROM json_each(convert_from(latest.data, 'UTF8')::json);
-      END IF;
+      WHERE stream = name AND deleted RETURNING first_revision, first_revision INTO tb, deleted_before;
+  END IF;
+  IF deleted_before IS NOT NULL THEN
+    SELECT * INTO latest FROM {schema}.events WHERE stream = '$$' || name ORDER BY revision DESC LIMIT 1;
+    -- As in a cluster, a new document records the revival. Otherwise, a client that edits the
+    -- metadata would delete the stream again. A later document in the same append takes precedence.
+    IF latest.position <= last_position THEN
+      head := head + 1;
+      document := convert_from(latest.data, 'UTF8');
+      INSERT INTO {schema}.events
+        SELECT head, latest.revision + 1, date_trunc('milliseconds', clock_timestamp()),
+          gen_random_uuid(), true, latest.stream, latest.type, '{}',
+          convert_to('{' || string_agg(to_json(key)::text || ':'
+            || CASE key WHEN '$tb' THEN tb::text ELSE value::text END, ',') || '}', 'UTF8'),
+          convert_to('{"truncatedFrom":' || deleted_before || '}', 'UTF8')
+        FROM (SELECT * FROM json_each(document)
+          UNION ALL SELECT '$tb', NULL WHERE document -> '$tb' IS NULL) fields;
     END IF;
   END IF;
   PERFORM {schema}.hide_events(name, last_position, retention);
