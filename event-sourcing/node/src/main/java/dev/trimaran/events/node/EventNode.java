@@ -75,12 +75,18 @@ public final class EventNode implements AutoCloseable {
     this.writer = context.writer;
     this.tables = context.tables;
     this.reader =
-        new LogEventReader(index, machine, raft.log(), context.world.clock()::currentTimeMillis);
-    this.scavenging = new ScavengeRuns(context.scavenger, machine, context.writer, context.world);
+        new LogEventReader(
+            index,
+            machine,
+            raft.log(),
+            context.world.clock()::currentTimeMillis,
+            context.scavenger::lastCleanedEntry);
+    this.scavenging =
+        new ScavengeRuns(context.scavenger, machine, context.writer.forScavenges(), context.world);
   }
 
   private record EventNodeContext(
-      World world, EventWriter writer, Scavenger scavenger, TableMemory tables) {}
+      World world, LogWriter writer, Scavenger scavenger, TableMemory tables) {}
 
   /** The state machine and its files. */
   private record Storage(MachineContext context, EventIndex index, EventMachine machine) {
@@ -155,7 +161,7 @@ public final class EventNode implements AutoCloseable {
     raft.healing().include(index.scrubbedFiles());
     VersionNegotiation versions = VersionNegotiation.start(raft, world, machine::commandVersion);
     var admission = new Admission(tables, machine);
-    EventWriter writer =
+    var writer =
         new LogWriter(raft, config.limits(), versions::version, versions::require, admission);
     Scavenger scavenger;
     try {
@@ -168,7 +174,7 @@ public final class EventNode implements AutoCloseable {
                   raft.rewriter(),
                   raft.log(),
                   new ScavengeHistory(
-                      writer,
+                      writer.forScavenges(),
                       machine,
                       world.clock(),
                       config.raft().self(),

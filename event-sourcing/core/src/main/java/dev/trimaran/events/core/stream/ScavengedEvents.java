@@ -24,9 +24,12 @@ public record ScavengedEvents(long firstRetained, List<AgeLimit> ageLimits) {
   public record AgeLimit(long created, long revision) {}
 
   public boolean contains(long revision, long created) {
-    return revision < firstRetained
-        || ageLimits.stream()
-            .anyMatch(limit -> created < limit.created && revision < limit.revision);
+    for (AgeLimit limit : ageLimits) {
+      if (created < limit.created && revision < limit.revision) {
+        return true;
+      }
+    }
+    return revision < firstRetained;
   }
 
   /** Returns whether all events are selected, except for a tombstone. */

@@ -381,7 +381,10 @@ public final class Failures {
           Status.ABORTED.withDescription("Operation timed out: " + text).asRuntimeException();
       case OVERLOADED ->
           Status.UNAVAILABLE.withDescription("Server Is Too Busy: " + text).asRuntimeException();
-      case NO_LEADER, DISK_FULL, TRANSFER, STOPPED -> notReady(text);
+      case NO_LEADER, TRANSFER, STOPPED -> notReady(text);
+      case DISK_FULL ->
+          notReady(
+              text + " (trimaran stream scavenge frees the space of deleted and expired events)");
       case TOO_LARGE -> invalid(text);
     };
   }

@@ -10,6 +10,7 @@ import dev.trimaran.events.core.model.CommandVersion;
 import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.EventCommand;
 import dev.trimaran.events.core.model.Growth;
+import dev.trimaran.events.core.model.ScavengePoint;
 import dev.trimaran.events.core.state.EventState;
 import dev.trimaran.events.core.state.GrowthEstimate;
 import dev.trimaran.events.core.state.LoadedCommand;
@@ -83,6 +84,9 @@ public final class EventMachine implements StateMachine, Heads {
   private volatile int commandVersion = CommandVersion.FIRST;
 
   private volatile Runnable onScavenge = NOTHING;
+
+  /** Changes before the index publishes the point's event. */
+  private volatile ScavengePoint latestScavenge = ScavengePoint.NONE;
 
   /** The value of {@link #scavenges} when the {@link #onScavenge} listener was last called. */
   private Scavenges reported = Scavenges.NONE;
@@ -189,6 +193,7 @@ public final class EventMachine implements StateMachine, Heads {
   public void batchApplied(long raftIndex) {
     lockForBatch();
     Scavenges latest = state.scavenges();
+    latestScavenge = latest.latest();
     appliedIndex = raftIndex;
     commandVersion = Math.max(commandVersion, state.commandVersion());
     try {
@@ -333,6 +338,11 @@ public final class EventMachine implements StateMachine, Heads {
     }
   }
 
+  @Override
+  public ScavengePoint latestScavenge() {
+    return latestScavenge;
+  }
+
   /**
    * Sets a listener that is called when the result of {@link #scavenges} changes. The listener runs
    * on the thread that applies commands.
@@ -363,6 +373,7 @@ public final class EventMachine implements StateMachine, Heads {
     lockForBatch();
     try {
       EventSnapshot.restore(snapshot, state, table, index);
+      latestScavenge = state.scavenges().latest();
       ownsFiles = true;
       isStarted = true;
     } catch (IOException e) {

@@ -73,7 +73,7 @@ public interface EventReader {
   StreamMetadata metadata(String stream) throws IOException;
 
   /**
-   * Reads {@code $all}. Deleted events whose data has already been removed from disk are omitted.
+   * Reads {@code $all}. It contains deleted events until a scavenge has selected them.
    *
    * @param from the start position, inclusive in both directions; use {@code Long.MAX_VALUE} to
    *     read backwards from the end

@@ -1,5 +1,6 @@
 package dev.trimaran.events.node.model;
 
+import dev.trimaran.events.core.model.ScavengePoint;
 import dev.trimaran.events.core.stream.Streams;
 import java.io.IOException;
 
@@ -12,6 +13,9 @@ public interface Heads extends Streams<IOException> {
 
   /** Returns whether a call would currently return without waiting for a batch. */
   boolean isReady();
+
+  /** Returns the latest scavenge point, without waiting for a batch. */
+  ScavengePoint latestScavenge();
 
   /** Returns the number of streams, including deleted streams. */
   long streamCount();

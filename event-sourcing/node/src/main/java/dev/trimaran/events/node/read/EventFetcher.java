@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the events at given positions. */
 final class EventFetcher {
@@ -36,9 +38,11 @@ final class EventFetcher {
   private static final int PREFIX_BYTES = 64;
 
   /** Counts as scavenged, so that it advances a page without being returned to readers. */
-  private static final FetchedEvent REJECTED = fetched(EntryEvents.REJECTED, -1, -1);
+  private static final FetchedEvent REJECTED =
+      new FetchedEvent(recorded(EntryEvents.REJECTED, -1, -1), true);
 
   private final EntryEvents.Sources sources;
+  private final Supplier<@Nullable Selection> selections;
 
   EventFetcher(EventIndex index, LogReader log) {
     this(
@@ -48,11 +52,18 @@ final class EventFetcher {
             index.caches().newReaderCache(),
             new ReentrantLock(),
             new Semaphore(MAX_LOG_READS),
-            Integer.MAX_VALUE));
+            Integer.MAX_VALUE),
+        () -> null);
   }
 
-  private EventFetcher(EntryEvents.Sources sources) {
+  private EventFetcher(EntryEvents.Sources sources, Supplier<@Nullable Selection> selections) {
     this.sources = sources;
+    this.selections = selections;
+  }
+
+  /** Returns a fetcher that also reports selected events as scavenged. */
+  EventFetcher hiding(Supplier<@Nullable Selection> selected) {
+    return new EventFetcher(sources, selected);
   }
 
   /** Returns a fetcher that reads only the first bytes of each event's data and metadata. */
@@ -64,7 +75,8 @@ final class EventFetcher {
             sources.maps(),
             sources.scanLock(),
             sources.logReads(),
-            PREFIX_BYTES));
+            PREFIX_BYTES),
+        selections);
   }
 
   /**
@@ -78,6 +90,7 @@ final class EventFetcher {
       IndexView view, long from, long to, PageBudget budget, EventSelector selector)
       throws IOException {
     List<FetchedEvent> fetched = new ArrayList<>((int) Math.min(to - from, 1024));
+    Selection selection = selections.get();
     try (var entries = new EntryEvents(sources, budget, selector)) {
       long at = from;
       while (at < to) {
@@ -92,7 +105,7 @@ final class EventFetcher {
           fetched.add(
               stored == EntryEvents.REJECTED
                   ? REJECTED
-                  : fetched(stored, at, locations.revision(at)));
+                  : fetched(stored, at, locations.revision(at), locations.entry(at), selection));
         }
       }
     }
@@ -109,6 +122,7 @@ final class EventFetcher {
   List<FetchedEvent> list(IndexView view, long[] positions, int from, int to, PageBudget budget)
       throws IOException {
     List<FetchedEvent> fetched = new ArrayList<>(Math.min(to - from, MAX_LOCATIONS));
+    Selection selection = selections.get();
     try (var entries = new EntryEvents(sources, budget, EventSelector.ALL)) {
       for (int start = from; start < to; start += MAX_LOCATIONS) {
         EventLocation[] locations =
@@ -126,7 +140,9 @@ final class EventFetcher {
           if (stored == null) {
             return fetched;
           }
-          fetched.add(fetched(stored, positions[start + i], location.revision()));
+          fetched.add(
+              fetched(
+                  stored, positions[start + i], location.revision(), location.entry(), selection));
         }
       }
     }
@@ -177,9 +193,15 @@ final class EventFetcher {
     return found;
   }
 
-  private static FetchedEvent fetched(StoredEvent stored, long position, long revision) {
+  private static FetchedEvent fetched(
+      StoredEvent stored, long position, long revision, long entry, @Nullable Selection selection)
+      throws IOException {
+    RecordedEvent event = recorded(stored, position, revision);
     return new FetchedEvent(
-        new RecordedEvent(position, stored.stream(), revision, stored.created(), stored.event()),
-        stored.scavenged());
+        event, stored.scavenged() || (selection != null && selection.contains(event, entry)));
+  }
+
+  private static RecordedEvent recorded(StoredEvent stored, long position, long revision) {
+    return new RecordedEvent(position, stored.stream(), revision, stored.created(), stored.event());
   }
 }

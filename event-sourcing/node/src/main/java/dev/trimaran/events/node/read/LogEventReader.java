@@ -10,6 +10,7 @@ import dev.trimaran.events.core.model.EventId;
 import dev.trimaran.events.core.model.EventQuery;
 import dev.trimaran.events.core.model.IndexedName;
 import dev.trimaran.events.core.model.RecordedEvent;
+import dev.trimaran.events.core.model.ScavengePoint;
 import dev.trimaran.events.core.model.StreamMetadata;
 import dev.trimaran.events.core.model.StreamState;
 import dev.trimaran.events.node.model.EventReader;
@@ -22,6 +23,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Reads events, links and query results from this node's log, using the index to locate them. */
@@ -36,29 +38,40 @@ public final class LogEventReader implements EventReader, LinkReader, QueryReade
   private final LongSupplier nowMillis;
   private final Shared shared;
 
-  private record Shared(EventFetcher fetcher, TermCounts counts) {}
+  private record Shared(
+      EventFetcher fetcher, TermCounts counts, ToLongFunction<ScavengePoint> lastCleanedEntry) {}
 
   /**
    * Creates a reader.
    *
    * @param log the Raft log, which retains all entries
    * @param nowMillis the wall clock in milliseconds since 1970, used for {@code $maxAge}
+   * @param lastCleanedEntry the last log entry from which a scavenge has removed its events
    */
-  public LogEventReader(EventIndex index, Heads heads, LogReader log, LongSupplier nowMillis) {
+  public LogEventReader(
+      EventIndex index,
+      Heads heads,
+      LogReader log,
+      LongSupplier nowMillis,
+      ToLongFunction<ScavengePoint> lastCleanedEntry) {
     this(
         index,
         heads,
-        new Shared(new EventFetcher(index, log), new TermCounts(index.caches().newReaderCache())),
+        new Shared(
+            new EventFetcher(index, log),
+            new TermCounts(index.caches().newReaderCache()),
+            lastCleanedEntry),
         nowMillis);
   }
 
   private LogEventReader(EventIndex index, Heads heads, Shared shared, LongSupplier nowMillis) {
-    EventFetcher fetcher = shared.fetcher;
+    EventFetcher fetcher =
+        shared.fetcher.hiding(() -> new Selection(heads, shared.lastCleanedEntry));
     this.shared = shared;
     this.index = index;
     this.heads = heads;
     this.all = new AllReads(fetcher);
-    this.byStream = new StreamReads(index, heads, fetcher, nowMillis);
+    this.byStream = new StreamReads(index, heads, shared.fetcher, nowMillis);
     this.links = new LinkReads(fetcher, shared.counts);
     this.queries = new QueryReads(fetcher, heads);
     this.nowMillis = nowMillis;
@@ -66,8 +79,9 @@ public final class LogEventReader implements EventReader, LinkReader, QueryReade
 
   @Override
   public EventReader withoutPayloads() {
-    return new LogEventReader(
-        index, heads, new Shared(shared.fetcher.withoutPayloads(), shared.counts), nowMillis);
+    var light =
+        new Shared(shared.fetcher.withoutPayloads(), shared.counts, shared.lastCleanedEntry);
+    return new LogEventReader(index, heads, light, nowMillis);
   }
 
   @Override

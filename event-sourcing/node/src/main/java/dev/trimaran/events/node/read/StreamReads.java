@@ -6,6 +6,8 @@ import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamMetadata;
 import dev.trimaran.events.core.model.StreamNames;
 import dev.trimaran.events.core.model.StreamState;
+import dev.trimaran.events.core.stream.ScavengedEvents;
+import dev.trimaran.events.core.stream.Scavenges;
 import dev.trimaran.events.core.stream.StreamRow;
 import dev.trimaran.events.core.stream.Streams.Head;
 import dev.trimaran.events.node.model.EventReader.StreamPage;
@@ -23,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * Reads pages of a single stream. The metadata settings {@code $maxCount} and {@code $tb} (truncate
  * before) determine the first visible revision. {@code $maxAge} is checked for each event, because
  * clocks can jump and creation times are not necessarily in order.
+ *
+ * <p>An event that a scavenge has selected stays hidden if the limits are relaxed later, even if
+ * its data is still in this node's log.
  */
 final class StreamReads {
 
@@ -52,6 +57,7 @@ final class StreamReads {
       String stream, long from, Direction direction, int maxEvents, int maxBytes) {}
 
   StreamPage read(StreamRequest request) throws IOException {
+    Scavenges points = heads.scavenges();
     Head head = heads.head(request.stream);
     StreamState state = head.state();
     if (state.kind() != StreamState.Kind.LIVE) {
@@ -62,8 +68,10 @@ final class StreamReads {
     IndexView view = index.view();
     StreamMetadata metadata = head.metadata();
     long oldest = oldest(metadata);
-    long first = firstUnexpired(view, head.row(), metadata.first(state.revision()), state, oldest);
-    VisibleRange visible = new VisibleRange(head.row(), first, state, oldest);
+    ScavengedEvents selected = head.row().scavenged(points);
+    long retained = Math.max(metadata.first(state.revision()), selected.firstRetained());
+    long first = firstUnexpired(view, head.row(), retained, state, oldest);
+    VisibleRange visible = new VisibleRange(head.row(), first, state, oldest, selected);
     return switch (request.direction) {
       case FORWARDS -> forwards(view, request, visible);
       case BACKWARDS -> backwards(view, request, visible);
@@ -87,20 +95,27 @@ final class StreamReads {
 
   /** Returns the event at a revision, or null if it is not visible. */
   @Nullable RecordedEvent event(String stream, long revision) throws IOException {
+    Scavenges points = heads.scavenges();
     Head head = heads.head(stream);
     if (!hasRevision(head, revision)) {
       return null;
     }
     Page page = new Page(index.view(), head.row(), revision, revision);
     FetchedEvent found = page.first();
-    return found == null || found.scavenged() || isExpired(found, oldest(head.metadata()))
+    return found == null || found.scavenged() || !isRetained(found.event(), head, points)
         ? null
         : found.event();
   }
 
   boolean isVisible(RecordedEvent event) throws IOException {
+    Scavenges points = heads.scavenges();
     Head head = heads.head(event.stream());
-    return hasRevision(head, event.revision()) && event.created() >= oldest(head.metadata());
+    return hasRevision(head, event.revision()) && isRetained(event, head, points);
+  }
+
+  private boolean isRetained(RecordedEvent event, Head head, Scavenges points) {
+    return event.created() >= oldest(head.metadata())
+        && !head.row().scavenged(points).contains(event.revision(), event.created());
   }
 
   private static boolean hasRevision(Head head, long revision) {
@@ -116,7 +131,15 @@ final class StreamReads {
    * @param first the first visible revision
    * @param oldest the earliest visible creation time, in milliseconds since 1970
    */
-  private record VisibleRange(StreamRow row, long first, StreamState state, long oldest) {
+  private record VisibleRange(
+      StreamRow row, long first, StreamState state, long oldest, ScavengedEvents selected) {
+
+    boolean contains(FetchedEvent item) {
+      RecordedEvent event = item.event();
+      return !item.scavenged()
+          && event.created() >= oldest
+          && !selected.contains(event.revision(), event.created());
+    }
 
     StreamPage page(List<RecordedEvent> events, long next, boolean end) {
       return new StreamPage(state, events, next, first, end);
@@ -139,7 +162,7 @@ final class StreamReads {
         // The event is applied but not yet visible in the index.
         return visible.page(events, next, true);
       }
-      if (!item.scavenged() && !isExpired(item, visible.oldest)) {
+      if (visible.contains(item)) {
         events.add(item.event());
       }
       next++;
@@ -159,7 +182,7 @@ final class StreamReads {
     long next = high;
     var budget = new PageBudget(request.maxBytes);
     for (FetchedEvent item : budget.<@Nullable FetchedEvent>backwards(page.size(), page::fetch)) {
-      if (item != null && !item.scavenged() && !isExpired(item, visible.oldest)) {
+      if (item != null && visible.contains(item)) {
         events.add(item.event());
       }
       next--;
@@ -203,10 +226,6 @@ final class StreamReads {
     FetchedEvent item =
         new Page(fetcher.withoutPayloads(), view, stream, revision, revision).first();
     return item != null && item.event().position() < position;
-  }
-
-  private static boolean isExpired(FetchedEvent item, long oldest) {
-    return item.event().created() < oldest;
   }
 
   /**

@@ -71,7 +71,7 @@ public final class Scavenger implements Poller {
   private final ConcurrentLinkedQueue<Runnable> outcomes = new ConcurrentLinkedQueue<>();
   private final Deque<FullSegment> pending = new ArrayDeque<>();
   private volatile Loops.@Nullable Loop loop;
-  private ScavengeProgress progress;
+  private volatile ScavengeProgress progress;
   private int done;
   private boolean working;
 
@@ -141,6 +141,12 @@ public final class Scavenger implements Poller {
   /** Returns the current status. This method is thread-safe. */
   public ScavengeStatus status() {
     return status;
+  }
+
+  /** Returns the last log entry that a scavenge has processed, or 0. This method is thread-safe. */
+  public long lastCleanedEntry(ScavengePoint point) {
+    ScavengeProgress current = progress;
+    return current.scavengeId().equals(point.id()) ? current.entry() : 0;
   }
 
   /**

@@ -322,7 +322,8 @@ final class BatchAppendTest {
     call().onNext(whole(1, ANY, 1));
     Status status = answers.failure().getStatus();
     assertThat(status.getCode()).isEqualTo(Status.Code.UNAVAILABLE);
-    assertThat(status.getDescription()).isEqualTo("Server Is Not Ready: told to fail");
+    assertThat(status.getDescription())
+        .startsWith("Server Is Not Ready: told to fail (trimaran stream scavenge frees");
   }
 
   private void failing(RaftException.Reason reason) {

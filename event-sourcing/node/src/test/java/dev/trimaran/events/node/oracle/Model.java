@@ -34,6 +34,11 @@ import java.util.function.Predicate;
 final class Model {
 
   final ModelState state;
+  final Promises promises = new Promises();
+
+  /** The creation times of the commands that bypassed the writer of this release. */
+  final Set<Long> legacyCommands = new HashSet<>();
+
   private final List<RecordedEvent> events = new ArrayList<>();
   private final Map<String, List<RecordedEvent>> byStream = new TreeMap<>();
 
@@ -83,6 +88,9 @@ final class Model {
                   : created(command);
           events.add(new RecordedEvent(position, stream, revision, created, event));
           byStream.computeIfAbsent(stream, unused -> new ArrayList<>()).add(events.getLast());
+          promises.recorded(
+              events.getLast(),
+              command instanceof EventCommand.Import || legacyCommands.contains(created(command)));
         };
     results.put(created(command), state.apply(command, CommandCodec.version(bytes), sink));
   }
@@ -114,6 +122,8 @@ final class Model {
       from = page.next();
       end = page.end();
     }
+    Set<Long> returned = Set.copyOf(positions(read, event -> true));
+    promises.check(stream, all, returned, this::isSelected, nowMillis);
     compareRead(
         read,
         direction,
@@ -141,7 +151,7 @@ final class Model {
             !StreamNames.isSystem(event.stream(), event.type()) && query.matches(event.event()));
   }
 
-  /** A selected event may or may not have been removed yet. */
+  /** A selected event is hidden, whether or not it has been removed yet. */
   private void compareRead(
       List<RecordedEvent> read,
       Direction direction,
@@ -149,13 +159,9 @@ final class Model {
       Predicate<RecordedEvent> isVisible) {
     List<Long> actual =
         positions(direction == Direction.FORWARDS ? read : read.reversed(), event -> true);
-    Set<Long> returned = Set.copyOf(actual);
     assertThat(actual)
         .as("the events of a read")
-        .isEqualTo(
-            positions(
-                all,
-                isVisible.and(event -> returned.contains(event.position()) || !isSelected(event))));
+        .isEqualTo(positions(all, isVisible.and(event -> !isSelected(event))));
   }
 
   private boolean isSelected(RecordedEvent event) {

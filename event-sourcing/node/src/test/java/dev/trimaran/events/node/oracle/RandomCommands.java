@@ -26,25 +26,33 @@ final class RandomCommands {
 
   private final Randomness random;
   private final ModelState model;
+  private final Promises promises;
   private final long nowMillis;
   private final int streams;
   private final Set<Long> times = new HashSet<>();
   private final List<EventCommand.Append> appends = new ArrayList<>();
   private long ids;
 
-  RandomCommands(Randomness random, ModelState model, long nowMillis) {
+  RandomCommands(Randomness random, Model model, long nowMillis) {
     this.random = random;
-    this.model = model;
+    this.model = model.state;
+    this.promises = model.promises;
     this.nowMillis = nowMillis;
     this.streams = 20 + random.nextInt(100);
   }
 
-  EventCommand next() {
+  /** Returns a creation time that no other command has. */
+  long time() {
     long created = nowMillis - random.nextInt(100_000);
     while (!times.add(created)) {
       created++;
     }
-    return switch (random.nextInt(30)) {
+    return created;
+  }
+
+  EventCommand next() {
+    long created = time();
+    return switch (random.nextInt(32)) {
       case 0 ->
           new EventCommand.Tombstone(
               created, "s-" + (5 + random.nextInt(streams)), ExpectedRevision.ANY, id());
@@ -56,11 +64,33 @@ final class RandomCommands {
                   random.nextInt(5) == 0 ? ScavengePoint.STOP : ScavengePoint.BEGIN,
                   "{}",
                   List.of()));
-      case 2, 3, 4, 5, 6 -> append(created, "$$" + stream(), metadata());
+      case 2, 3, 4, 5, 6 -> remember(created, List.of(metadataWrite(stream())));
+      case 11 -> append(created, "$$" + stream(), metadata("\"$tb\":" + Long.MAX_VALUE));
+      case 12 -> metadataWithEvents(created);
       case 7, 8 -> new EventCommand.Import(created, some(1, 3, this::imported));
       case 9, 10 -> retry(created);
       default -> append(created);
     };
+  }
+
+  private EventCommand metadataWithEvents(long created) {
+    StreamAppend events = write();
+    List<StreamAppend> writes = List.of(events, metadataWrite(events.stream()));
+    return remember(created, random.nextInt(2) == 0 ? writes : writes.reversed());
+  }
+
+  private EventCommand remember(long created, List<StreamAppend> writes) {
+    appends.add(new EventCommand.Append(created, writes, null));
+    return appends.getLast();
+  }
+
+  /** The expected revision may be outdated, or may become true before the write is applied. */
+  private StreamAppend metadataWrite(String stream) {
+    long revision = Math.min(model.state("$$" + stream).revision(), 1 << 20) + random.nextInt(2);
+    ExpectedRevision exact =
+        revision < 0 ? ExpectedRevision.NO_STREAM : ExpectedRevision.exactly(revision);
+    return new StreamAppend(
+        "$$" + stream, random.nextInt(4) == 0 ? exact : ExpectedRevision.ANY, List.of(metadata()));
   }
 
   private EventCommand retry(long created) {
@@ -117,7 +147,17 @@ final class RandomCommands {
           case 3, 4 -> "\"$maxAge\":" + (1 + random.nextInt(80));
           default -> "";
         };
-    return event(StreamMetadata.EVENT_TYPE, "{" + limits + "}", List.of());
+    return metadata(limits);
+  }
+
+  private ProposedEvent metadata(String limits) {
+    byte[] document = ("{" + limits + "}").getBytes(UTF_8);
+    byte[] own = random.nextInt(8) == 0 ? "{\"by\":1}".getBytes(UTF_8) : new byte[0];
+    var event =
+        new ProposedEvent(
+            id(), StreamMetadata.EVENT_TYPE, ContentType.JSON, document, own, List.of());
+    promises.requested(event);
+    return event;
   }
 
   private ProposedEvent event() {

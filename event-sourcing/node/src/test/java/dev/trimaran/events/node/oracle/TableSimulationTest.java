@@ -10,7 +10,11 @@ import dev.trimaran.events.core.model.EventCommand;
 import dev.trimaran.events.core.model.ExpectedRevision;
 import dev.trimaran.events.core.model.PlantedBug;
 import dev.trimaran.events.core.model.StreamAppend;
+import dev.trimaran.events.node.EventNode;
+import dev.trimaran.events.node.model.EventWriter;
 import dev.trimaran.events.node.storage.IndexConfig;
+import dev.trimaran.events.node.write.Truncation;
+import dev.trimaran.events.node.write.UndeletingWriter;
 import dev.trimaran.simulation.DiskSettings;
 import dev.trimaran.simulation.SeedRunner;
 import dev.trimaran.simulation.Simulation;
@@ -31,7 +35,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Runs a node whose table has room for only a few rows, so that flushes, merges, checkpoints,
- * crashes, damage and scavenges overlap. Every result and every read must be that of release 0.6.0.
+ * crashes, damage and scavenges overlap. Every result and every read must be that of release 0.6.0,
+ * except that reads hide what scavenges have selected. Reads must also keep the {@link Promises}.
  */
 @Tag("slow")
 class TableSimulationTest {
@@ -52,10 +57,10 @@ class TableSimulationTest {
   @CsvSource({
     "MERGE_KEEPS_OLDER_ROW, the result of a command|the head of|the events of a read",
     "DAMAGE_READ_AS_ABSENT, the result of a command|the head of|the events of a read",
-    "EARLIER_SCAVENGES_FORGOTTEN, the selection of scavenges"
+    "EARLIER_SCAVENGES_FORGOTTEN, the selection of scavenges|the events of a read"
   })
   void findsEachPlantedBug(PlantedBug bug, String check) {
-    for (long seed : new long[] {1, 3, 5}) {
+    for (long seed : new long[] {1, 7, 9}) {
       assertThatThrownBy(new Scenario(new Simulation(seed), Set.of(bug))::run)
           .as("seed %d", seed)
           .hasMessageFindingMatch(check);
@@ -75,6 +80,7 @@ class TableSimulationTest {
     private final boolean hasDamage;
 
     private int results;
+    private EventWriter writer;
 
     Scenario(Simulation simulation, Set<PlantedBug> bugs) {
       random = simulation.randomness();
@@ -90,14 +96,52 @@ class TableSimulationTest {
               512 << random.nextInt(4));
       store = new SimulatedStore(simulation, index, 10 + random.nextInt(60), bugs);
       // The commands are older than those that the node writes for its scavenges.
-      commands = new RandomCommands(random, model.state, store.nowMillis() - 1000);
+      commands = new RandomCommands(random, model, store.nowMillis() - 1000);
+      writer = newWriter();
+    }
+
+    /** Returns the writer of the clients, whose work ends with a crash of the node. */
+    private EventWriter newWriter() {
+      EventNode node = store.node;
+      return new UndeletingWriter(
+          command -> propose(withNewTime(command)),
+          node.reader(),
+          new Truncation(node.reader(), random),
+          task ->
+              store.simulation.at(
+                  Duration.ZERO,
+                  () -> {
+                    if (store.node == node) {
+                      task.run();
+                    }
+                  }));
+    }
+
+    /** The model identifies a command by its time, but the writer may make several attempts. */
+    private EventCommand withNewTime(EventCommand command) {
+      return command instanceof EventCommand.Append append
+          ? new EventCommand.Append(commands.time(), append.writes(), append.condition())
+          : command;
+    }
+
+    private CompletableFuture<CommandResult> propose(EventCommand command) {
+      calls.add(new Call(command, store.node.writer().write(command)));
+      return calls.getLast().result;
+    }
+
+    private void write(EventCommand command) {
+      if (random.nextInt(8) == 0) {
+        model.legacyCommands.add(Model.created(command));
+        propose(command);
+      } else {
+        writer.write(command);
+      }
     }
 
     void run() {
       for (int round = 0; round < ROUNDS; round++) {
         for (int i = random.nextInt(8); i > 0; i--) {
-          EventCommand command = commands.next();
-          calls.add(new Call(command, store.node.writer().write(command)));
+          write(commands.next());
         }
         store.run(Duration.ofNanos(random.nextInt(1 << (20 + random.nextInt(10)))));
         try {
@@ -146,6 +190,7 @@ class TableSimulationTest {
       store.disk().settings(DiskSettings.HEALTHY);
       long before = store.writtenBytes;
       store.restart();
+      writer = newWriter();
       if (!hasDamage) {
         assertThat(store.writtenBytes - before).as("bytes written by a replay").isLessThan(100);
       }

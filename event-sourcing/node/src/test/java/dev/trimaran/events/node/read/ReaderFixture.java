@@ -75,7 +75,7 @@ final class ReaderFixture {
     machine =
         new EventMachine(
             new MachineContext(() -> new EventState(keys, 1000, Set.of()), table), index, tables);
-    reader = new LogEventReader(index, machine, log, () -> now);
+    reader = new LogEventReader(index, machine, log, () -> now, point -> 0);
   }
 
   ProposedEvent event(String type, int bytes, String... tags) {

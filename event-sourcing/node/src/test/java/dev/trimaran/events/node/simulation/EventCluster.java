@@ -71,6 +71,10 @@ final class EventCluster {
   }
 
   EventCluster(Simulation simulation, Set<PlantedBug> bugs, long clusterId) {
+    this(simulation, bugs, clusterId, new WalConfig(64 << 10, 16 << 10, 1, 0));
+  }
+
+  EventCluster(Simulation simulation, Set<PlantedBug> bugs, long clusterId, WalConfig wal) {
     this.simulation = simulation;
     this.bugs = bugs;
     RaftNodeConfig raft =
@@ -80,7 +84,7 @@ final class EventCluster {
             .withRaft(
                 Duration.ofMillis(20), new RaftLimits(50, 5, 4000, 16, 8, 16_000, 1 << 20, 1000))
             .withLimits(LIMITS)
-            .withWal(new WalConfig(64 << 10, 16 << 10, 1, 0))
+            .withWal(wal)
             .withSnapshots(new SnapshotPolicy(25, Long.MAX_VALUE, 5));
     this.config =
         new EventNodeConfig(
@@ -317,10 +321,11 @@ final class EventCluster {
             && nodes.values().stream().allMatch(node -> isDone(node, run.id())));
   }
 
-  /** Returns the positions of a stream's events in a node's {@code $all}. */
+  /** Returns the positions of a stream's events whose data is still in a node's log. */
   static List<Long> positions(EventNode node, String stream) {
-    return Follower.all(node).stream()
-        .filter(event -> event.stream().equals(stream))
+    WholeLog log = WholeLog.of(node);
+    return log.events().stream()
+        .filter(event -> event.stream().equals(stream) && !log.gone().contains(event.position()))
         .map(RecordedEvent::position)
         .toList();
   }

@@ -198,6 +198,27 @@ class ScavengeFailuresTest {
   }
 
   @Test
+  void everyNodeHidesTheSelectedEventsThatAreStillInItsLog() throws IOException {
+    cluster.write(STREAM, 0, 5);
+    cluster.write(EventCluster.metadata(STREAM, 0, "{\"$maxCount\":2}"));
+    cluster.awaitScavenged(cluster.scavenge());
+    cluster.write(EventCluster.metadata(STREAM, 1, "{}"));
+    NodeId restarted = cluster.follower();
+    cluster.crash(restarted);
+    cluster.await(cluster::settled);
+
+    for (EventNode node : cluster.nodes.values()) {
+      assertThat(EventCluster.positions(node, STREAM)).hasSize(5);
+      assertThat(revisions(read(node, STREAM, 0, Direction.FORWARDS))).containsExactly(3L, 4L);
+      assertThat(revisions(read(node, STREAM, 4, Direction.BACKWARDS))).containsExactly(4L, 3L);
+      assertThat(node.reader().event(STREAM, 2)).isNull();
+      assertThat(Follower.all(node).getFirst().position()).isEqualTo(3);
+      assertThat(node.links().readLinks("$ce-orders", 0, Direction.FORWARDS, 9, 1 << 20).links())
+          .hasSize(2);
+    }
+  }
+
+  @Test
   void aScavengeDoesNotWaitForTheTimerOfThePreviousOne() {
     cluster.awaitScavenged(cluster.scavenge());
     Scavenging.Run second = cluster.scavenge();
