@@ -32,11 +32,10 @@ final class OpenCommands {
    *
    * @param from the position of the first step that may be unfinished
    * @param executed the results so far, so that neither an outage nor a retry repeats a command
-   * @param running the position of the step whose commands have begun but not finished, or the
-   *     largest long
+   * @param overtaken the position of the running step if a later chain already exists, or else -1
    */
   record Work(
-      long from, Map<UUID, Executed> executed, AtomicBoolean isEndReported, AtomicLong running) {}
+      long from, Map<UUID, Executed> executed, AtomicBoolean isEndReported, AtomicLong overtaken) {}
 
   private final Set<String> inherited = ConcurrentHashMap.newKeySet();
   private final Map<String, Work> open = new ConcurrentHashMap<>();
@@ -68,14 +67,12 @@ final class OpenCommands {
           inherited.contains(process)
               ? Math.min(finished.before(history), history.end())
               : history.end();
-      work =
-          new Work(
-              from, new ConcurrentHashMap<>(), new AtomicBoolean(), new AtomicLong(Long.MAX_VALUE));
+      work = new Work(from, new ConcurrentHashMap<>(), new AtomicBoolean(), new AtomicLong(-1));
     }
     if (repeated != null
         && repeated.position() < work.from()
         && !isFinished(history, repeated, inputPosition)) {
-      work = new Work(repeated.position(), work.executed(), work.isEndReported(), work.running());
+      work = new Work(repeated.position(), work.executed(), work.isEndReported(), work.overtaken());
     }
     open.put(process, work);
     return work;

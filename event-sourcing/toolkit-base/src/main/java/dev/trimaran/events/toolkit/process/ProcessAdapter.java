@@ -171,6 +171,12 @@ final class ProcessAdapter<S, E> extends LogAdapter {
           runner(newInstance(process), monitor).saveProgress(work);
         }
       } catch (RuntimeException e) {
+        if (work != null
+            && work.overtaken().get() >= 0
+            && e instanceof EventLogException outage
+            && outage.isTransient()) {
+          throw e; // Only this record keeps the step unfinished, so the call is repeated instead.
+        }
         // The process must get stuck with its own failure. Event IDs still identify its commands.
         LOG.log(Level.DEBUG, label() + " cannot store the progress of process " + process, e);
       }

@@ -156,8 +156,7 @@ final class ProcessRunner<S, E> {
       }
     }
     List<OwnWrites.Write> basis = writes.withCheckpoint();
-    long running = work.running().get();
-    Long unfinished = running < history.chainBefore(history.end()) ? running : null;
+    Long unfinished = work.overtaken().get() < 0 ? null : work.overtaken().get();
     var outcome = new StepLog.Outcome(finished, rejected, basis.getLast(), unfinished);
     if (isNew(outcome) && writes.areStored(basis)) {
       write(outcome);
@@ -253,9 +252,10 @@ final class ProcessRunner<S, E> {
         recorded = history.firstStepFrom(recorded.position() + 1)) {
       writes.add(history.process(), recorded.position(), recorded.eventId());
       if (!history.isFinished(recorded)) {
-        work.running().set(recorded.position());
+        boolean isOvertaken = recorded.position() < history.chainBefore(history.end());
+        work.overtaken().set(isOvertaken ? recorded.position() : -1);
         execute(recorded, work);
-        work.running().set(Long.MAX_VALUE);
+        work.overtaken().set(-1);
         history.markFinished(recorded);
       }
     }
