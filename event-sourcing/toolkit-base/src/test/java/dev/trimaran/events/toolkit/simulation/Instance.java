@@ -13,6 +13,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One incarnation of a worker, with its own clocks. */
@@ -27,9 +28,16 @@ final class Instance {
    * @param lease the position of the instance's last write of the lease
    * @param losses how often the log had lost its tail
    * @param verifiedLosses how many of those losses preceded the instance's last write of the lease
+   * @param settledLosses how many of those losses preceded all the instance's unfinished jobs
    */
   record Job(
-      Worker.Job work, long beganMs, long logEnd, long lease, int losses, int verifiedLosses) {}
+      Worker.Job work,
+      long beganMs,
+      long logEnd,
+      long lease,
+      int losses,
+      int verifiedLosses,
+      int settledLosses) {}
 
   private final class StartedJob {
     final Job job;
@@ -130,9 +138,12 @@ final class Instance {
   private int takeJobs(boolean followsLog) {
     int reads = 0;
     for (Worker.Job job = worker.take(followsLog); job != null; job = worker.take(followsLog)) {
-      jobs.add(
-          new Job(
-              job, world.nowMs, world.log.end(), lease, world.log.losses.size(), verifiedLosses));
+      int losses = world.log.losses.size();
+      int settled =
+          Stream.concat(jobs.stream(), started.stream().map(each -> each.job))
+              .mapToInt(Job::losses)
+              .reduce(losses, Math::min);
+      jobs.add(new Job(job, world.nowMs, world.log.end(), lease, losses, verifiedLosses, settled));
       if (job.followsLog()) {
         reads++;
       }
@@ -194,10 +205,13 @@ final class Instance {
     return lastSeenLoss > 0;
   }
 
-  /** A worker verifies its position, or loads a checkpoint, with each write of the lease. */
+  /**
+   * A worker verifies its position, or loads a checkpoint, with each write of the lease. That does
+   * not cover a page whose read was still in progress.
+   */
   void wroteLease(long position) {
     lease = position;
-    verifiedLosses = job().losses();
+    verifiedLosses = Math.max(verifiedLosses, job().settledLosses());
   }
 
   /** Returns whether a job may depend on a lost event. */

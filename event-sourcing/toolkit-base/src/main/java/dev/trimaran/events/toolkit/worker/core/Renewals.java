@@ -78,14 +78,14 @@ final class Renewals {
     return !isSaved() && (isFlushing || isSaveRequired() || ageMs >= intervals * SAVE_INTERVAL_MS);
   }
 
-  /** Records that a task has ended the tenure, and whether that task concerned the lease. */
-  void rejected(boolean isLeaseTask) {
-    awaitsReload = !isLeaseTask && !step.settings.isTransactional();
+  /** Records that a task has ended the tenure, and whether that task only renewed the lease. */
+  void rejected(boolean isRenewal) {
+    awaitsReload = !isRenewal && !step.settings.isTransactional();
   }
 
   /**
-   * A call can invalidate the progress in memory, for example when it finds its event erased. The
-   * holder then saves no checkpoint, but keeps the lease until its other calls have returned.
+   * A call or a checkpoint can find the progress in memory invalid, for example after an erasure.
+   * The holder then saves no checkpoint, but keeps the lease until its other calls have returned.
    */
   boolean isDueBeforeReload() {
     return awaitsReload && step.nowMs - sentMs >= step.settings.renewalMs();

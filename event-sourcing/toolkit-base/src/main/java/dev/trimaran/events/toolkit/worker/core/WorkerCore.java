@@ -330,8 +330,8 @@ public final class WorkerCore {
   private void holderDone(Holding held, Lane lane, Result result) {
     lane.recovered();
     if (result instanceof Result.Rejected) {
+      held.renewals().rejected(lane.task() instanceof Task.Save save && save.checkpoint() == null);
       lane.finish();
-      held.renewals().rejected(lane.equals(lease));
       drain(new LeaseAction.Abandon());
       return;
     }
