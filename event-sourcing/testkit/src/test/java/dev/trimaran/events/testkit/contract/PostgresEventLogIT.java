@@ -289,12 +289,12 @@ final class PostgresEventLogIT extends EventLogContract
     Append replacing = all(any("c", event("A")), document("$$c", "{}", "").writes().getFirst());
     var results = batch(log, "revived", List.of(one("a"), one("b"), replacing, one("a")));
     assertThat(results.get(0).get()).isEqualTo(new AppendResult.Written(List.of(1L), 106, false));
-    assertThat(results.get(3).get()).isEqualTo(new AppendResult.Written(List.of(2L), 112, false));
-    assertThat(number("SELECT count(*) FROM revived.events")).isEqualTo(13);
+    assertThat(results.get(3).get()).isEqualTo(new AppendResult.Written(List.of(2L), 113, false));
+    assertThat(number("SELECT count(*) FROM revived.events")).isEqualTo(14);
     assertThat(stream(log, "$$b").getLast().event().data())
         .asString(StandardCharsets.UTF_8)
         .isEqualTo("{\"x\":[1e3],\"$tb\":1}");
-    assertThat(stream(log, "c")).hasSize(2);
+    assertThat(stream(log, "c")).as("the new metadata keeps the deleted event hidden").hasSize(1);
   }
 
   @Test
