@@ -33,6 +33,7 @@ class ShutdownAutoConfiguration {
           "dev.trimaran.client.Trimaran",
           "dev.trimaran.spring.cache.ClusterCaches",
           "dev.trimaran.spring.cache.TrimaranCaches",
+          "dev.trimaran.spring.events.TestClock",
           POSTGRESQL,
           "dev.trimaran.events.toolkit.log.EventLog",
           "dev.trimaran.events.toolkit.EventStore");
