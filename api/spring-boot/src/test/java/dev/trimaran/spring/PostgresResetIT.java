@@ -54,7 +54,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** What an application's tests need on PostgreSQL: an empty log, and a manual clock. */
+/** Tests the reset and the manual clock that an application's tests use on PostgreSQL. */
 class PostgresResetIT {
   private static final String DISPOSABLE = "trimaran.events.postgresql.disposable=true";
   private static final Instant START = Instant.parse("2020-01-01T00:00:00Z");

@@ -15,7 +15,7 @@ import java.util.concurrent.ExecutionException;
 /**
  * Rejects the requests of a client that has seen an event which the store has since lost.
  *
- * <p>A store loses events only in a restore or a recovery, and both start the node anew. During one
+ * <p>A store loses events only in a restore or a recovery, and both restart the node. During one
  * start, called an <em>incarnation</em>, the log only grows. This has two consequences:
  *
  * <ol>

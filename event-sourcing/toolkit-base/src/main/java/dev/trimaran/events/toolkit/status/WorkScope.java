@@ -2,7 +2,10 @@ package dev.trimaran.events.toolkit.status;
 
 import org.jspecify.annotations.Nullable;
 
-/** What a listener keeps open while a worker's thread does one piece of work, such as a span. */
+/**
+ * A scope that a listener keeps open while a worker's thread does one piece of work, such as a
+ * span.
+ */
 @FunctionalInterface
 public interface WorkScope {
 

@@ -98,7 +98,8 @@ public final class RemoteEventLog implements EventLog {
   private final String user;
 
   /**
-   * What this client has seen of the log. Only a reset by a test cluster starts a new history.
+   * The latest events that this client has seen. Only a reset by a test cluster starts a new
+   * history.
    *
    * @param applied the length of the longest log that any node has reported, in events. A node must
    *     have applied at least this many events before it serves a read
