@@ -92,6 +92,11 @@ abstract class LogSession implements Adapter.CallingSession {
   /** Adds the pending deadlines, and the calls that the previous holder may not have finished. */
   void recover(ProcessProgress progress, long position, List<Item> timers, List<Item> unfinished) {}
 
+  /** Returns whether a former holder has stored a step that no earlier call has checked. */
+  boolean hasLateStepBefore(long position) {
+    return false;
+  }
+
   /** Receives each stored checkpoint, and the number of steps and commands since the last. */
   void saved(ProcessProgress progress, int written) {}
 
@@ -266,7 +271,9 @@ abstract class LogSession implements Adapter.CallingSession {
     List<OwnWrites.Write> written = writes.unsaved();
     History history = reader.history();
     verify();
-    if (!holdsLease() || !writes.areStored(written)) {
+    if (hasLateStepBefore(checkpoint.settledBefore())
+        || !holdsLease()
+        || !writes.areStored(written)) {
       return rejected();
     }
     undoneFrom = Math.max(undoneFrom, checkpoint.settledBefore());

@@ -98,6 +98,11 @@ final class OpenCommands {
     return open.get(process);
   }
 
+  /** Returns whether the previous holder may have left commands that have not been resumed. */
+  boolean isInherited(String process) {
+    return inherited.contains(process);
+  }
+
   void finish(String process) {
     inherited.remove(process);
     open.remove(process);

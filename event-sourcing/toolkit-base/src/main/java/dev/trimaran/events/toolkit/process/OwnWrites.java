@@ -129,6 +129,9 @@ final class OwnWrites {
   }
 
   boolean areStored(List<Write> writes) {
+    if (writes.stream().map(Write::position).distinct().count() < writes.size()) {
+      return false; // A position was reused.
+    }
     Set<Write> found = new HashSet<>();
     for (Write write : writes) {
       if (!found.contains(write)) {

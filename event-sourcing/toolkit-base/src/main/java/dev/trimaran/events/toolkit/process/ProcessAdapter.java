@@ -141,6 +141,8 @@ final class ProcessAdapter<S, E> extends LogAdapter {
      */
     private final Map<String, Long> unseen = new ConcurrentHashMap<>();
 
+    private long checkedBefore = claimedAt;
+
     Steps() {
       super(ProcessAdapter.this, definition, setup.events());
     }
@@ -148,6 +150,20 @@ final class ProcessAdapter<S, E> extends LogAdapter {
     @Override
     List<WorkerInput.Retry> automaticRetries(List<StoredBacklog> saved) {
       return erasures.poll(saved);
+    }
+
+    /**
+     * A former holder that runs release 0.7.0 is not fenced, and can fail before it has executed
+     * its late step. No input may reveal that step, as when it has expired a deadline. A checkpoint
+     * must therefore not pass it, and the next tenure resumes its process.
+     */
+    @Override
+    boolean hasLateStepBefore(long position) {
+      if (steps.hasForeignStep(checkedBefore, position)) {
+        return true;
+      }
+      checkedBefore = Math.max(checkedBefore, position);
+      return false;
     }
 
     @Override
@@ -165,14 +181,13 @@ final class ProcessAdapter<S, E> extends LogAdapter {
     }
 
     private void saveProgress(String process, CallMonitor monitor) {
-      OpenCommands.Work work = commands.workOf(process);
       try {
-        if (work != null) {
-          runner(newInstance(process), monitor).saveProgress(work);
+        if (commands.workOf(process) != null || commands.isInherited(process)) {
+          runner(newInstance(process), monitor).saveProgress();
         }
       } catch (RuntimeException e) {
-        if (work != null
-            && work.overtaken().get() >= 0
+        OpenCommands.Work work = commands.workOf(process);
+        if ((work == null || work.overtaken().get() >= 0)
             && e instanceof EventLogException outage
             && outage.isTransient()) {
           throw e; // Only this record keeps the step unfinished, so the call is repeated instead.

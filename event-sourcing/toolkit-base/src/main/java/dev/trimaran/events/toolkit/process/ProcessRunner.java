@@ -134,8 +134,10 @@ final class ProcessRunner<S, E> {
    * Stores the progress of a process that is getting stuck. Its retry may come much later, when the
    * events that identify a repeated command have been truncated.
    */
-  void saveProgress(OpenCommands.Work work) {
+  void saveProgress() {
     catchUp();
+    OpenCommands.Work work =
+        Objects.requireNonNullElseGet(open.workOf(history.process()), this::inheritedWork);
     List<UUID> finished = new ArrayList<>();
     for (RecordedStep recorded : history.stepsFrom(history.chainBefore(work.from()))) {
       if (recorded.position() < work.from() && !history.isFinished(recorded)) {
@@ -161,6 +163,20 @@ final class ProcessRunner<S, E> {
     if (isNew(outcome) && writes.areStored(basis)) {
       write(outcome);
     }
+  }
+
+  /** Returns the work of a process whose call has failed before it could resume any step. */
+  private OpenCommands.Work inheritedWork() {
+    OpenCommands.Work work = open.begin(history, null, -1);
+    history.stepsFrom(work.from()).stream()
+        .filter(recorded -> isOvertaken(recorded) && !history.isFinished(recorded))
+        .findFirst()
+        .ifPresent(recorded -> work.overtaken().set(recorded.position()));
+    return work;
+  }
+
+  private boolean isOvertaken(RecordedStep recorded) {
+    return recorded.position() < history.chainBefore(history.end());
   }
 
   /**
@@ -229,6 +245,7 @@ final class ProcessRunner<S, E> {
 
   private void finish(OpenCommands.Work work) {
     if (history.isErased() && (!history.isEnded() || !dropped.isEmpty())) {
+      catchUp(); // The end marker would drop a command whose events the log has just lost.
       // The warning comes first, because a crash may repeat a warning but must not lose it.
       boolean isReported = work.isEndReported().getAndSet(true);
       if (!isReported) {
@@ -252,8 +269,7 @@ final class ProcessRunner<S, E> {
         recorded = history.firstStepFrom(recorded.position() + 1)) {
       writes.add(history.process(), recorded.position(), recorded.eventId());
       if (!history.isFinished(recorded)) {
-        boolean isOvertaken = recorded.position() < history.chainBefore(history.end());
-        work.overtaken().set(isOvertaken ? recorded.position() : -1);
+        work.overtaken().set(isOvertaken(recorded) ? recorded.position() : -1);
         execute(recorded, work);
         work.overtaken().set(-1);
         history.markFinished(recorded);

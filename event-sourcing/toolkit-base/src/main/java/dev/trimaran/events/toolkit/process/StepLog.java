@@ -17,9 +17,12 @@ import dev.trimaran.events.toolkit.log.StreamAppend;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.serialization.Shredded;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -90,6 +93,9 @@ final class StepLog {
   private final EventLog log;
   private final String definition;
   private final @Nullable StreamAppend fence;
+
+  /** The IDs of the steps that this object has tried to write, until they are checked. */
+  private final Set<UUID> attempted = ConcurrentHashMap.newKeySet();
 
   /** Creates a log for reading, and for an operator, who needs no lease. */
   StepLog(EventLog log, String definition) {
@@ -180,6 +186,29 @@ final class StepLog {
         });
   }
 
+  /**
+   * Returns whether another writer has stored a step with commands in a range of positions. A range
+   * can be checked only once.
+   */
+  boolean hasForeignStep(long from, long before) {
+    Set<UUID> own = new HashSet<>();
+    for (long next = from; next < before; ) {
+      Page page = page(next, (int) Math.min(before - next, Read.MAX_EVENTS));
+      for (RecordedEvent event : page.events()) {
+        if (event.position() >= before) {
+          break;
+        } else if (attempted.contains(event.id())) {
+          own.add(event.id());
+        } else if (stepOf(event) instanceof ProcessStep step && step.hasCommands()) {
+          return true;
+        }
+      }
+      next = page.end() ? before : page.next();
+    }
+    attempted.removeAll(own);
+    return false;
+  }
+
   /** Returns one page of the steps of all processes. */
   Page page(long from, int maxSteps) {
     return log.read(allSteps().upToDate().from(from).atMost(maxSteps));
@@ -251,6 +280,9 @@ final class StepLog {
     var expected = last == Page.NONE ? ExpectedRevision.NO_STREAM : ExpectedRevision.exactly(last);
     String stream = streamOf(process);
     var step = new StreamAppend(stream, expected, List.of(event));
+    if (!event.tags().isEmpty()) { // A step, not an outcome.
+      attempted.add(event.id());
+    }
     AppendResult result =
         log.append(new Append(fence == null ? List.of(step) : List.of(step, fence), null));
     if (result instanceof AppendResult.Refused(var violations)

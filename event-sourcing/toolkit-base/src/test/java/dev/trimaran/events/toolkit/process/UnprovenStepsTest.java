@@ -34,6 +34,8 @@ class UnprovenStepsTest {
   private static final InstantSource TIME = InstantSource.fixed(Instant.EPOCH);
 
   private static final class Shop extends ForwardingEventLog {
+    static final int OTHER_PROCESS = 100;
+
     private final List<Append> appends = new ArrayList<>();
     private MemoryEventLog current = new MemoryEventLog(TIME);
     private IntConsumer onDecision = number -> {};
@@ -56,7 +58,7 @@ class UnprovenStepsTest {
           Decider.of(0, (note, state) -> note(note), (state, note) -> state);
       var definition =
           ProcessDefinition.of("shop", process)
-              .follows(Billed.class, billed -> "a")
+              .follows(Billed.class, billed -> billed.number() == OTHER_PROCESS ? "b" : "a")
               .commands(Noted.class, notes);
       runner =
           new WorkerRunner(
@@ -141,6 +143,26 @@ class UnprovenStepsTest {
     shop.work();
 
     assertThat(shop.notes()).containsExactly(new Noted(1), new Noted(2));
+  }
+
+  @Test
+  void aCheckpointDoesNotPassALateStepThatNoInputReveals() throws InterruptedException {
+    var former = new Shop();
+    former.bill(1);
+    former.work();
+    shop.work();
+
+    shop.append(
+        Append.to(
+            "process:shop-a",
+            ExpectedRevision.ANY,
+            List.of(former.first("process:shop-a").event())));
+    shop.bill(Shop.OTHER_PROCESS);
+    shop.work();
+    shop.nowMs += ProcessDefinition.LEASE.toMillis() / 2;
+    shop.work();
+
+    assertThat(shop.notes()).containsExactly(new Noted(Shop.OTHER_PROCESS), new Noted(1));
   }
 
   @Test

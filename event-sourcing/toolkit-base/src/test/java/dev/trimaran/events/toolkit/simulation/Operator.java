@@ -160,6 +160,12 @@ final class Operator {
     world.require(pending.isEmpty(), "the idle process manager lists the deadlines " + pending);
   }
 
+  long projectedPosition() {
+    return world.kinds.contains(Shop.Kind.PROJECTION)
+        ? status(Shop.Kind.PROJECTION).stream().mapToLong(WorkerStatus::position).sum()
+        : 0;
+  }
+
   List<Stuck> stuck(Shop.Kind kind) {
     return status(kind).stream().flatMap(status -> status.stuck().stream()).toList();
   }

@@ -191,14 +191,13 @@ final class Simulation implements AutoCloseable {
   }
 
   private void recover() {
-
     long endMs = nowMs + MAX_RECOVERY_MS;
     int quietLeases = 0;
     while (quietLeases < 4 && nowMs < endMs) {
-      int activity = log.appends() + calls;
+      long activity = activity();
       boolean hasActed = completeRollout() || operator.followReports();
       runFor(Shop.LEASE_MS);
-      quietLeases = hasActed || activity != log.appends() + calls ? 0 : quietLeases + 1;
+      quietLeases = hasActed || activity != activity() ? 0 : quietLeases + 1;
     }
     require(nowMs < endMs, "the workers never become idle");
     require(database.borrowed == 0, "an idle projection holds a connection");
@@ -208,6 +207,11 @@ final class Simulation implements AutoCloseable {
           .failure()
           .ifPresent(failure -> require(false, "a " + instance.kind + " still fails: " + failure));
     }
+  }
+
+  /** A SQL projection neither calls the application nor appends, so its position counts too. */
+  private long activity() {
+    return log.appends() + calls + (usesSql ? operator.projectedPosition() : 0);
   }
 
   private void check() throws SQLException {
