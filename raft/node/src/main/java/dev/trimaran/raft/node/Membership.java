@@ -8,6 +8,7 @@ import dev.trimaran.raft.node.model.MembershipException;
 import dev.trimaran.raft.node.model.NewMember;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -68,6 +69,16 @@ public interface Membership {
    * takes at most an election timeout.
    */
   CompletableFuture<List<MemberStatus>> status();
+
+  /**
+   * Reads the wall clocks of the other voters that answer within an election timeout, in
+   * milliseconds. The value is 0 for a node of a release before 0.8.0.
+   *
+   * @hidden for Trimaran's own modules
+   */
+  default CompletableFuture<Map<NodeId, Long>> clocks() {
+    return CompletableFuture.completedFuture(Map.of());
+  }
 
   /**
    * Adds a member. The future completes as soon as the list contains the member; start the new node

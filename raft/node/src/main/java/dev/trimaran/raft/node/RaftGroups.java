@@ -193,6 +193,25 @@ public final class RaftGroups implements AutoCloseable {
   }
 
   /**
+   * Loads the state of a stopped node into {@code machine}, for use with {@link #importState}. As
+   * after {@link #recover}, the state includes uncommitted entries, and lacks the entries that
+   * never reached this node. This method blocks and changes no file.
+   *
+   * @param config the node's configuration, which must have {@code Retention.COMPACT}
+   * @return the description that {@link #inspect} returns
+   * @throws IOException if the files are damaged or belong to another node
+   */
+  public static StoredLog exportState(World world, RaftNodeConfig config, StateMachine machine)
+      throws IOException {
+    Checks.argument(
+        config.retention() == Retention.COMPACT, "use exportLog for a group with Retention.KEEP");
+    World offline = offlineWorld(world, config);
+    Survivor survivor = Survivor.read(offline, config.settings());
+    survivor.applyTo(new MachineAdapter(machine), offline.disk());
+    return survivor.describe();
+  }
+
+  /**
    * Describes the log of a stopped node, in order to choose the survivor for {@link #recover}. This
    * method blocks and changes nothing.
    *

@@ -15,6 +15,7 @@ import dev.trimaran.raft.node.model.NewMember;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -105,6 +106,11 @@ final class RunningMembership implements Membership {
   @Override
   public CompletableFuture<List<MemberStatus>> status() {
     return runtime.status();
+  }
+
+  @Override
+  public CompletableFuture<Map<NodeId, Long>> clocks() {
+    return runtime.clocks();
   }
 
   @Override

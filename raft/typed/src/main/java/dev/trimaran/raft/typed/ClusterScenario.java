@@ -8,6 +8,7 @@ import dev.trimaran.base.port.World;
 import dev.trimaran.raft.node.RaftCluster;
 import dev.trimaran.raft.node.RaftNode;
 import dev.trimaran.raft.node.RaftNodeConfig;
+import dev.trimaran.raft.node.model.NodeLimits;
 import dev.trimaran.raft.node.model.SnapshotPolicy;
 import dev.trimaran.simulation.Simulation;
 import java.io.IOException;
@@ -33,6 +34,7 @@ final class ClusterScenario<M extends TypedMachine<C, R>, C, R> {
 
   private static final List<NodeId> NODES = List.of(new NodeId(1), new NodeId(2), new NodeId(3));
   private static final int COMMANDS_PER_FAULT = 10;
+  private static final Duration CLOCK_ERROR = Duration.ofHours(1);
   private static final KnownIds.Limits KEEP_ALL = new KnownIds.Limits(Long.MAX_VALUE, 1L << 30);
 
   private final Scenario<M, C, R> scenario;
@@ -44,6 +46,7 @@ final class ClusterScenario<M extends TypedMachine<C, R>, C, R> {
   private final Map<LogEntry.Id, Long> indexes = new HashMap<>();
   private final Map<String, String> answers = new HashMap<>();
   private @Nullable Node starting;
+  private @Nullable NodeId clockAhead;
   private @Nullable AssertionError wrongAnswer;
   private long lastIndex;
 
@@ -97,12 +100,14 @@ final class ClusterScenario<M extends TypedMachine<C, R>, C, R> {
 
   void run() {
     recover();
-    List<byte[]> commands = scenario.commands();
-    for (int i = 0; i < commands.size(); i++) {
-      propose(i, i);
+    for (int i = 0; i < scenario.length(); i++) {
+      int position = i;
+      byte[] command = node(i).replica.query(state -> scenario.commands().next(position, state));
+      String id = i % 2 == 0 ? "command " + i : null;
+      propose(node(i), id, command);
       simulation.run(Duration.ofMillis(100));
-      if (i % 2 == 0) {
-        propose(i, i + 1);
+      if (id != null) {
+        propose(node(i + 1), id, command);
       }
       check();
       if ((i + 1) % COMMANDS_PER_FAULT == 0) {
@@ -122,10 +127,12 @@ final class ClusterScenario<M extends TypedMachine<C, R>, C, R> {
     }
   }
 
-  private void propose(int position, int turn) {
-    Node node = List.copyOf(running.values()).get(turn % running.size());
-    String id = position % 2 == 0 ? "command " + position : null;
-    C command = type.commands().decode(scenario.commands().get(position));
+  private Node node(int turn) {
+    return List.copyOf(running.values()).get(turn % running.size());
+  }
+
+  private void propose(Node node, @Nullable String id, byte[] encoded) {
+    C command = type.commands().decode(encoded);
     var outcome = requireNonNull(node.proposer).propose(id, command);
     if (id != null) {
       outcome.thenAccept(result -> compareAnswers(id, scenario.resultText(result.encode())));
@@ -161,7 +168,7 @@ final class ClusterScenario<M extends TypedMachine<C, R>, C, R> {
     NodeId ahead =
         Collections.max(running.keySet(), Comparator.comparing(id -> cluster.node(id).applied()));
     Node node = requireNonNull(running.get(ahead));
-    long waitMs = node.replica.timerMs() - requireNonNull(node.proposer).now();
+    long waitMs = node.replica.timerMs() - requireNonNull(node.proposer).clock().now();
     if (waitMs > 0 && waitMs <= Scenario.MAX_SKIP_MS) {
       NODES.forEach(id -> simulation.clockJump(id, Duration.ofMillis(waitMs)));
     }
@@ -172,19 +179,27 @@ final class ClusterScenario<M extends TypedMachine<C, R>, C, R> {
   private void injectFault() {
     recover();
     NodeId victim = NODES.get(simulation.randomness().nextInt(NODES.size()));
-    switch (simulation.randomness().nextInt(3)) {
+    switch (simulation.randomness().nextInt(4)) {
       case 0 -> {
         running.remove(victim);
         cluster.kill(victim);
         simulation.crash(victim);
       }
       case 1 -> simulation.network().isolate(victim);
+      case 2 -> {
+        clockAhead = victim;
+        simulation.clockJump(victim, CLOCK_ERROR);
+      }
       default -> simulation.clockJump(victim, Duration.ofSeconds(-1));
     }
   }
 
   private void recover() {
     simulation.network().heal();
+    if (clockAhead != null) {
+      simulation.clockJump(clockAhead, CLOCK_ERROR.negated());
+      clockAhead = null;
+    }
     NODES.stream().filter(id -> !running.containsKey(id)).forEach(this::start);
   }
 
@@ -200,11 +215,24 @@ final class ClusterScenario<M extends TypedMachine<C, R>, C, R> {
     }
     World world = simulation.world(id);
     var upgraded = CompletableFuture.completedFuture(true);
-    node.proposer = new Proposer<>(type, raft, world.clock(), KEEP_ALL, () -> upgraded);
+    var clock =
+        new ClusterClock(world, raft, NodeLimits.DEFAULT, node.replica::timeMs, () -> clocks(id));
+    node.proposer = new Proposer<>(type, raft, clock, KEEP_ALL, () -> upgraded);
     if (type.isTimed()) {
       TimerLoop.start(world.loops(), node.replica, node.proposer);
     }
     running.put(id, node);
+  }
+
+  private CompletableFuture<Map<NodeId, Long>> clocks(NodeId asking) {
+    Map<NodeId, Long> clocks = new TreeMap<>();
+    running.keySet().forEach(id -> clocks.put(id, clockMs(id)));
+    clocks.remove(asking);
+    return CompletableFuture.completedFuture(clocks);
+  }
+
+  private long clockMs(NodeId id) {
+    return simulation.world(id).clock().currentTimeMillis();
   }
 
   private void await(String failure, BooleanSupplier condition) {
@@ -224,6 +252,12 @@ final class ClusterScenario<M extends TypedMachine<C, R>, C, R> {
     if (wrongAnswer != null) {
       throw wrongAnswer;
     }
-    running.values().forEach(Node::checkFeed);
+    long earliestMs = running.keySet().stream().mapToLong(this::clockMs).min().orElseThrow();
+    for (Node node : running.values()) {
+      node.checkFeed();
+      Checks.that(
+          node.replica.timeMs() <= earliestMs + ClusterClock.MAX_SKEW_MS,
+          "a clock that is ahead does not advance the log's time");
+    }
   }
 }

@@ -1,8 +1,8 @@
 package dev.trimaran.raft.typed;
 
-import dev.trimaran.base.codec.DecodeException;
-import dev.trimaran.base.codec.Decoder;
 import dev.trimaran.base.codec.Encoder;
+import java.io.DataInputStream;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
@@ -74,10 +74,17 @@ final class KnownIds {
             .bytes32(known.outcome()));
   }
 
-  static KnownIds read(Decoder in) throws DecodeException {
+  static KnownIds read(DataInputStream in) throws IOException {
+    long count = 0;
+    int next = 0x80;
+    for (int shift = 0; next >= 0x80; shift += 7) { // a varint
+      next = in.readUnsignedByte();
+      count |= (long) (next & 0x7f) << shift;
+    }
     var result = new KnownIds();
-    for (int left = in.count(1); left > 0; left--) {
-      result.put(new UUID(in.i64(), in.i64()), new Known(in.i64(), in.i64(), in.bytes32()));
+    for (long i = 0; i < count; i++) {
+      var digest = new UUID(in.readLong(), in.readLong());
+      result.put(digest, new Known(in.readLong(), in.readLong(), in.readNBytes(in.readInt())));
     }
     return result;
   }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * A typed node's entry in the log. An entry without a time or an ID is just the encoded command, as
  * in earlier releases. FORMATS.md has the layout.
  *
- * @param timeMs the proposer's clock, or 0 if the entry is just a command
+ * @param timeMs the proposer's {@link ClusterClock}, or 0 if the entry is just a command
  * @param firesTimers whether a {@link TimedMachine} wrote the entry
  * @param command the encoded command, or an empty array if the entry only advances the time
  */
@@ -29,10 +29,6 @@ record LogEntry(long timeMs, boolean firesTimers, @Nullable Id id, byte[] comman
    * @param commandHash detects another command with the same ID
    */
   record Id(UUID digest, long commandHash, KnownIds.Limits limits) {}
-
-  static LogEntry tick(long timeMs) {
-    return new LogEntry(timeMs, true, null, new byte[0]);
-  }
 
   boolean isTick() {
     return command.length == 0;
@@ -65,7 +61,8 @@ record LogEntry(long timeMs, boolean firesTimers, @Nullable Id id, byte[] comman
       long timeMs = in.i64();
       boolean firesTimers = in.flag();
       Id id = in.flag() ? id(in) : null;
-      return new LogEntry(timeMs, firesTimers, id, rest(bytes, in));
+      byte[] command = Arrays.copyOfRange(bytes, bytes.length - in.remaining(), bytes.length);
+      return new LogEntry(timeMs, firesTimers, id, command);
     } catch (DecodeException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }
@@ -74,10 +71,5 @@ record LogEntry(long timeMs, boolean firesTimers, @Nullable Id id, byte[] comman
   private static Id id(Decoder in) throws DecodeException {
     var digest = new UUID(in.i64(), in.i64());
     return new Id(digest, in.i64(), new KnownIds.Limits(in.varint(), in.varint()));
-  }
-
-  /** Returns the bytes that a decoder of {@code bytes} has not read. */
-  static byte[] rest(byte[] bytes, Decoder in) {
-    return Arrays.copyOfRange(bytes, bytes.length - in.remaining(), bytes.length);
   }
 }

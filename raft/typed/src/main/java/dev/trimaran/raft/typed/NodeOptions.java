@@ -1,6 +1,5 @@
 package dev.trimaran.raft.typed;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimaran.base.Checks;
@@ -9,10 +8,7 @@ import dev.trimaran.base.tls.Tls;
 import dev.trimaran.io.RealWorld;
 import dev.trimaran.io.RealWorldConfig;
 import dev.trimaran.raft.node.MembershipConfig;
-import dev.trimaran.raft.node.RaftGroups;
 import dev.trimaran.raft.node.RaftNodeConfig;
-import dev.trimaran.raft.node.model.ClusterMember;
-import dev.trimaran.raft.node.model.MemberList;
 import dev.trimaran.raft.node.model.NodeLimits;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -20,11 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,19 +25,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeOptions {
 
-  private static final Pattern ADDRESS =
-      Pattern.compile("(\\[[^\\]]+]|[\\w.-]+):([1-9][0-9]{0,4})");
-
   private record Port(@Nullable String listen, @Nullable Tls tls, boolean insecure) {}
 
   private final Path directory;
-  private final List<String> founders;
+  private final Founders founders;
   private final RaftNodeConfig raft;
   private final Port port;
   private final KnownIds.Limits ids;
 
   private NodeOptions(
-      Path directory, List<String> founders, RaftNodeConfig raft, Port port, KnownIds.Limits ids) {
+      Path directory, Founders founders, RaftNodeConfig raft, Port port, KnownIds.Limits ids) {
     this.directory = directory;
     this.founders = founders;
     this.raft = raft;
@@ -60,24 +49,18 @@ public final class NodeOptions {
    *     added later
    * @param founders the {@code host:port} addresses of the cluster's first members. This list
    *     identifies the cluster, so it must be the same on every node and at every start, even after
-   *     the members have changed.
+   *     the members have changed. For a restored cluster, pass the result of {@link
+   *     TypedNode#restore}.
    * @param directory this node's data directory, which is created if necessary
    */
   public static NodeOptions of(long id, List<String> founders, Path directory) {
     Checks.argument(id != 0, "the node ID must not be 0; the first founder has the ID 1");
-    Checks.argument(!founders.isEmpty(), "the founders are empty; give at least one host:port");
-    Checks.argument(
-        founders.stream().map(NodeOptions::parse).distinct().count() == founders.size(),
-        "the founders " + founders + " repeat an address; give each node its own host:port");
-    long cluster =
-        UUID.nameUUIDFromBytes(String.join(",", founders).getBytes(UTF_8)).getMostSignificantBits();
-    var raft = RaftNodeConfig.of(new NodeId(id), cluster, memberList(founders).voters());
-    String listen = id > 0 && id <= founders.size() ? founders.get((int) id - 1) : null;
+    var first = new Founders(founders);
     return new NodeOptions(
         requireNonNull(directory, "directory"),
-        List.copyOf(founders),
-        raft,
-        new Port(listen, null, false),
+        first,
+        RaftNodeConfig.of(new NodeId(id), first.clusterId(), first.memberList().voters()),
+        new Port(first.contains(id) ? first.address(id) : null, null, false),
         KnownIds.Limits.DEFAULT);
   }
 
@@ -86,7 +69,7 @@ public final class NodeOptions {
    * nodes have no default.
    */
   public NodeOptions withListenAddress(String address) {
-    parse(address);
+    Founders.parse(address);
     return new NodeOptions(
         directory, founders, raft, new Port(address, port.tls(), port.insecure()), ids);
   }
@@ -157,13 +140,21 @@ public final class NodeOptions {
     return new NodeOptions(directory, founders, changed, port, ids);
   }
 
-  /** Returns the Raft settings, with the cluster ID that {@link RaftGroups#recover} needs. */
+  /** Returns the Raft settings. */
   public RaftNodeConfig raft() {
     return raft;
   }
 
   MembershipConfig membership() {
-    return MembershipConfig.of(raft, memberList(founders));
+    return MembershipConfig.of(raft, founders.memberList());
+  }
+
+  Founders founders() {
+    return founders;
+  }
+
+  Path directory() {
+    return directory;
   }
 
   RealWorld openWorld() throws IOException {
@@ -171,9 +162,9 @@ public final class NodeOptions {
     if (listen == null) {
       throw new IllegalArgumentException(
           "node %s is not one of the %s founders; correct its ID, or call withListenAddress"
-              .formatted(raft.self().value(), founders.size()));
+              .formatted(raft.self().value(), founders.entries().size()));
     }
-    InetSocketAddress parsed = parse(listen);
+    InetSocketAddress parsed = Founders.parse(listen);
     var address = new InetSocketAddress(parsed.getHostString(), parsed.getPort());
     if (address.isUnresolved()) {
       throw new IOException("cannot listen on " + listen + ": unknown host; check the name");
@@ -186,21 +177,5 @@ public final class NodeOptions {
     return RealWorld.open(
         new RealWorldConfig(raft.self(), raft.clusterId(), directory, address, Map.of()),
         port.tls());
-  }
-
-  private static MemberList memberList(List<String> founders) {
-    return MemberList.founding(
-        IntStream.rangeClosed(1, founders.size())
-            .mapToObj(
-                n -> ClusterMember.founder(new NodeId(n), "n" + n, List.of(founders.get(n - 1))))
-            .toList());
-  }
-
-  private static InetSocketAddress parse(String address) {
-    Matcher parts = ADDRESS.matcher(address);
-    Checks.argument(
-        parts.matches() && Integer.parseInt(parts.group(2)) <= 65_535,
-        "'" + address + "' is not an address; write host:port, with a port from 1 to 65535");
-    return InetSocketAddress.createUnresolved(parts.group(1), Integer.parseInt(parts.group(2)));
   }
 }

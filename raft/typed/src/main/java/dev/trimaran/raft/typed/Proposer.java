@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.codec.Digests;
-import dev.trimaran.base.port.Clock;
 import dev.trimaran.raft.node.RaftException;
 import dev.trimaran.raft.node.RaftNode;
 import dev.trimaran.raft.node.StateMachine;
@@ -22,31 +21,29 @@ import org.jspecify.annotations.Nullable;
 record Proposer<C, R>(
     MachineType<?, C, R> type,
     RaftNode raft,
-    Clock clock,
+    ClusterClock clock,
     KnownIds.Limits limits,
     Supplier<CompletableFuture<?>> upgraded) {
 
   CompletableFuture<StateMachine.Result> propose(@Nullable String id, C command) {
     byte[] encoded = type.encodeCommand(command);
-    return propose(
-        new LogEntry(now(), type.isTimed(), id == null ? null : id(id, command), encoded));
+    return id == null && !type.isTimed()
+        ? raft.propose(encoded)
+        : proposeWithTime(id == null ? null : id(id, command), encoded);
   }
 
   /** Appends the time, which fires the timers that are due. */
   CompletableFuture<StateMachine.Result> tick() {
-    return propose(LogEntry.tick(now()));
+    return proposeWithTime(null, new byte[0]);
   }
 
-  /** The time 0 stands for none. */
-  long now() {
-    return Math.max(1, clock.currentTimeMillis());
-  }
-
-  private CompletableFuture<StateMachine.Result> propose(LogEntry entry) {
-    byte[] bytes = entry.encode();
-    return entry.hasTime()
-        ? upgraded.get().thenCompose(unused -> raft.propose(bytes))
-        : raft.propose(bytes);
+  private CompletableFuture<StateMachine.Result> proposeWithTime(
+      LogEntry.@Nullable Id id, byte[] command) {
+    return upgraded
+        .get()
+        .thenCompose(unused -> clock.checked())
+        .thenCompose(unused ->
+            raft.propose(new LogEntry(clock.now(), type.isTimed(), id, command).encode()));
   }
 
   private LogEntry.Id id(String id, C command) {

@@ -1,16 +1,19 @@
 package dev.trimaran.raft.typed;
 
 import dev.trimaran.base.Checks;
-import dev.trimaran.base.codec.DecodeException;
-import dev.trimaran.base.codec.Decoder;
 import dev.trimaran.base.codec.Encoder;
 import dev.trimaran.raft.node.RaftException;
 import dev.trimaran.raft.node.StateMachine;
 import dev.trimaran.raft.typed.encoding.DeepCopy;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
+import java.io.SequenceInputStream;
+import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
@@ -38,6 +41,9 @@ final class Replica<M extends TypedMachine<C, R>, C, R> implements StateMachine 
   private static final Logger LOG = LoggerFactory.getLogger(TypedNode.class);
   private static final int CHUNK_BYTES = 256 << 10;
 
+  /** The check of a snapshot builds a second state, for which a large state leaves no room. */
+  private static final long MAX_CHECKED_BYTES = Runtime.getRuntime().maxMemory() / 64;
+
   /** Observes each command after it has been applied or undone, while the state is locked. */
   interface Listener<M> {
     void applied(Step step, M state, Outcome outcome);
@@ -59,7 +65,7 @@ final class Replica<M extends TypedMachine<C, R>, C, R> implements StateMachine 
   private KnownIds ids = new KnownIds();
 
   /** The latest time in the log, or 0 if no entry has had a time. */
-  private long timeMs;
+  private volatile long timeMs;
 
   private long timersPausedUntilMs;
 
@@ -78,9 +84,13 @@ final class Replica<M extends TypedMachine<C, R>, C, R> implements StateMachine 
   Replica(MachineType<M, C, R> type, Listener<M> listener) {
     this.type = type;
     this.listener = listener;
-    state = new UndoableState<>(type, type.states().encode(type.initial()));
+    state = initialState();
     warn(type.initialProblem());
     publishTimer();
+  }
+
+  private UndoableState<M, C, R> initialState() {
+    return new UndoableState<>(type, Checkpoint.of(type.states().encode(type.initial())));
   }
 
   /**
@@ -109,7 +119,7 @@ final class Replica<M extends TypedMachine<C, R>, C, R> implements StateMachine 
     try {
       consistent = false;
       if (isInitial && type.marksCommands() && !entry.hasTime() && !MachineType.isMarked(encoded)) {
-        state = new UndoableState<>(type, type.unmarkedInitial());
+        state = new UndoableState<>(type, Checkpoint.of(type.unmarkedInitial()));
       }
       isInitial = false;
       isNew = false;
@@ -177,6 +187,11 @@ final class Replica<M extends TypedMachine<C, R>, C, R> implements StateMachine 
       C command = type.commands().decode(due.command());
       if (run(new Step(index, steps, null), command, due.command()) instanceof Outcome.Failed) {
         timersPausedUntilMs = untilMs + TIMER_PAUSE_MS;
+        LOG.error(
+            "all timers of {} wait for a minute, and the failed timer is then repeated. Deploying"
+                + " a plain fix would make the nodes diverge; see \"Fix a failing command or"
+                + " timer\" in the manual",
+            type.name());
       }
       previous = due;
       steps++;
@@ -204,6 +219,11 @@ final class Replica<M extends TypedMachine<C, R>, C, R> implements StateMachine 
     return timerMs;
   }
 
+  /** Returns the latest time in the log, or 0. */
+  long timeMs() {
+    return timeMs;
+  }
+
   /** Sets the action that runs when {@link #timerMs} has changed. It must not block. */
   void onTimerChange(Runnable action) {
     onTimerChange = action;
@@ -212,12 +232,16 @@ final class Replica<M extends TypedMachine<C, R>, C, R> implements StateMachine 
   /** Runs a query between two commands, and returns a copy of its answer. */
   <T extends @Nullable Object> T query(Function<? super M, T> query) {
     return locked(() -> {
-      if (!consistent) {
-        throw new RaftException(
-            RaftException.Reason.STOPPED, "an error in apply has stopped this node; see its log");
-      }
+      requireConsistent();
       return DeepCopy.of(query.apply(state.get()));
     });
+  }
+
+  private void requireConsistent() {
+    if (!consistent) {
+      throw new RaftException(
+          RaftException.Reason.STOPPED, "an error has stopped this node; see its log");
+    }
   }
 
   /** Starts to add changes to a feed, which begins with a gap if there have been any. */
@@ -238,6 +262,7 @@ final class Replica<M extends TypedMachine<C, R>, C, R> implements StateMachine 
   Supplier<M> capture(Runnable action) {
     return locked(() -> {
       action.run();
+      requireConsistent();
       return state.capture();
     });
   }
@@ -264,37 +289,52 @@ final class Replica<M extends TypedMachine<C, R>, C, R> implements StateMachine 
   @Override
   public Snapshot snapshot() {
     return locked(() -> {
-      Checks.that(consistent, "a partly changed state must not be stored");
-      byte[] encoded = state.encode();
+      requireConsistent();
+      consistent = false;
+      Checkpoint encoded = state.encode();
+      consistent = true;
       // The check costs more than the snapshot, so the intervals between checks double.
-      if (!hasWarned && Long.bitCount(++snapshots) == 1) {
-        warn(type.states().restoreProblem(state.get(), encoded, true));
+      if (!hasWarned && encoded.size() <= MAX_CHECKED_BYTES && Long.bitCount(++snapshots) == 1) {
+        warn(type.states().restoreProblem(state.get(), type.states().encode(state.get()), true));
       }
       Encoder header = new Encoder(64);
       if (timeMs != 0) {
         ids.write(header.u8(LogEntry.VERSION).i64(timeMs).i64(timersPausedUntilMs));
       }
-      return new Chunks(
-          header.toBuffer(), ByteBuffer.wrap(isInitial ? type.mark(encoded) : encoded));
+      byte[] mark = isInitial ? type.mark(new byte[0]) : new byte[0];
+      List<InputStream> parts =
+          List.of(
+              new ByteArrayInputStream(header.copy()),
+              encoded.read(),
+              new ByteArrayInputStream(mark));
+      return new Chunks(new SequenceInputStream(Collections.enumeration(parts)));
     });
   }
 
   @Override
   public void restore(InputStream snapshot) throws IOException {
-    byte[] bytes = snapshot.readAllBytes();
+    var in = new DataInputStream(new BufferedInputStream(snapshot));
     lock.lock();
     try {
-      var header = new Decoder(ByteBuffer.wrap(bytes));
-      boolean hasTime = header.u8() == LogEntry.VERSION;
-      timeMs = hasTime ? header.i64() : 0;
-      timersPausedUntilMs = hasTime ? header.i64() : 0;
-      ids = hasTime ? KnownIds.read(header) : new KnownIds();
-      state = new UndoableState<>(type, hasTime ? LogEntry.rest(bytes, header) : bytes);
-      isInitial = MachineType.isMarked(bytes);
+      consistent = false;
+      state = initialState(); // The heap may have no room for two states.
+      in.mark(1);
+      boolean hasTime = in.read() == LogEntry.VERSION;
+      if (!hasTime) {
+        in.reset();
+      }
+      timeMs = hasTime ? in.readLong() : 0;
+      timersPausedUntilMs = hasTime ? in.readLong() : 0;
+      ids = hasTime ? KnownIds.read(in) : new KnownIds();
+      var encoded = new Checkpoint();
+      in.transferTo(encoded);
+      state = new UndoableState<>(type, encoded);
+      consistent = true;
+      isInitial = encoded.isMarked();
       isNew = false;
       feeds.forEach(Feed::addGap);
       publishTimer();
-    } catch (IllegalArgumentException | DecodeException e) {
+    } catch (IllegalArgumentException e) {
       throw new IOException(unreadable("the snapshot", e), e);
     } finally {
       lock.unlock();
@@ -306,13 +346,14 @@ final class Replica<M extends TypedMachine<C, R>, C, R> implements StateMachine 
         .formatted(type.name(), what, cause.getMessage());
   }
 
-  private record Chunks(ByteBuffer header, ByteBuffer state) implements Snapshot {
+  private record Chunks(InputStream bytes) implements Snapshot {
     @Override
     public byte[] next() {
-      ByteBuffer source = header.hasRemaining() ? header : state;
-      byte[] chunk = new byte[Math.min(CHUNK_BYTES, source.remaining())];
-      source.get(chunk);
-      return chunk;
+      try {
+        return bytes.readNBytes(CHUNK_BYTES);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
     }
 
     @Override

@@ -11,7 +11,16 @@ import org.jspecify.annotations.Nullable;
 
 /** The commands of {@link MachineSimulator} for one seed, and their runs on a single machine. */
 record Scenario<M extends TypedMachine<C, R>, C, R>(
-    MachineType<M, C, R> type, List<byte[]> commands, Consumer<? super M> invariant) {
+    MachineType<M, C, R> type, int length, Commands<M> commands, Consumer<? super M> invariant) {
+
+  /** Supplies the encoded command for a position. Each run asks for the positions in order. */
+  interface Commands<M> {
+    byte[] next(int position, M state);
+  }
+
+  Scenario(MachineType<M, C, R> type, List<byte[]> commands, Consumer<? super M> invariant) {
+    this(type, commands.size(), (position, state) -> commands.get(position), invariant);
+  }
 
   /** The simulation skips ahead only to timers within this time. */
   static final long MAX_SKIP_MS = Duration.ofDays(3660).toMillis();
@@ -23,29 +32,39 @@ record Scenario<M extends TypedMachine<C, R>, C, R>(
   /** Runs without a cluster, where a difference between two runs has only one possible cause. */
   void runAlone() {
     checkRestorable(type.initialProblem());
-    List<String> expected = observe(UnaryOperator.identity());
+    List<byte[]> chosen = new ArrayList<>();
+    List<String> expected = observe(chosen, UnaryOperator.identity());
     compareRuns(
+        chosen,
         expected,
-        observe(UnaryOperator.identity()),
+        observe(chosen, UnaryOperator.identity()),
         "the machine is not deterministic; look for clocks, random numbers, static fields"
             + " and iteration in hash order");
     compareRuns(
+        chosen,
         expected,
-        observe(state -> type.states().decode(type.states().encode(state))),
+        observe(chosen, state -> type.states().decode(type.states().encode(state))),
         "the state does not survive a snapshot; look for transient fields, mutable objects"
             + " that are referenced twice, and iteration in hash order");
   }
 
-  /** Returns the results and the states after each command and the timers that precede it. */
-  private List<String> observe(UnaryOperator<M> beforeCommand) {
+  /**
+   * Returns the results and the states after each command and the timers that precede it.
+   *
+   * @param chosen the commands, which the first run adds and the later runs repeat
+   */
+  private List<String> observe(List<byte[]> chosen, UnaryOperator<M> beforeCommand) {
     List<String> observations = new ArrayList<>();
     M state = type.initial();
     long nowMs = START_MS;
-    for (byte[] command : commands) {
+    for (int position = 0; position < length; position++) {
+      if (position == chosen.size()) {
+        chosen.add(commands.next(position, state));
+      }
+      byte[] command = chosen.get(position);
       M previous = state;
       try {
         state = beforeCommand.apply(state);
-        int position = observations.size();
         boolean skips =
             position % COMMANDS_PER_SKIP == 0 && type.nextTimerMs(state) - nowMs <= MAX_SKIP_MS;
         // Every third command has the time of its predecessor.
@@ -58,8 +77,7 @@ record Scenario<M extends TypedMachine<C, R>, C, R>(
       } catch (RuntimeException | AssertionError e) {
         String when = state == previous ? "" : " after a restore from a snapshot";
         String timers = type.isTimed() ? " or a timer before it," : "";
-        throw new AssertionError(
-            label(observations.size()) + timers + " failed" + when + ": " + e, e);
+        throw new AssertionError(label(chosen, position) + timers + " failed" + when + ": " + e, e);
       }
     }
     return observations;
@@ -101,19 +119,18 @@ record Scenario<M extends TypedMachine<C, R>, C, R>(
     }
   }
 
-  private String label(int position) {
-    return "command "
-        + (position + 1)
-        + ", "
-        + type.commands().decode(commands.get(position))
-        + ",";
+  private String label(List<byte[]> chosen, int position) {
+    return "command " + (position + 1) + ", " + type.commands().decode(chosen.get(position)) + ",";
   }
 
-  private void compareRuns(List<String> expected, List<String> actual, String diagnosis) {
+  private void compareRuns(
+      List<byte[]> chosen, List<String> expected, List<String> actual, String diagnosis) {
     for (int i = 0; i < expected.size(); i++) {
       if (!expected.get(i).equals(actual.get(i))) {
         throw difference(
-            diagnosis + ". After " + label(i) + " two runs differ", expected.get(i), actual.get(i));
+            diagnosis + ". After " + label(chosen, i) + " two runs differ",
+            expected.get(i),
+            actual.get(i));
       }
     }
   }

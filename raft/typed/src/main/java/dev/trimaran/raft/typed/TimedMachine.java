@@ -9,9 +9,11 @@ import java.util.Optional;
  * A {@link TypedMachine} that knows the time and has timers. The timers are part of its state, so
  * they survive a failover or a restart.
  *
- * <p>The time comes from the log: each command carries the clock of the node that received it, in
- * milliseconds, and the machine sees the latest of those times. It therefore never decreases, but
- * follows the node whose clock is furthest ahead.
+ * <p>The time comes from the log: each command carries the time of the node that received it, in
+ * milliseconds, and the machine sees the latest of those times. It therefore never decreases. A
+ * node whose clock differs by more than a minute from the median of the voters' clocks uses that
+ * median. If the log's time is ahead anyway, it advances at nine tenths of the real speed until the
+ * clocks have caught up.
  *
  * @param <C> the commands, including those of timers
  * @param <R> the results

@@ -19,6 +19,7 @@ final class TimerLoop implements Poller {
 
   private final Replica<?, ?, ?> replica;
   private final Proposer<?, ?> proposer;
+  private final CompletableFuture<Void> stopped;
   private final CompletableFuture<Loops.Loop> loop = new CompletableFuture<>();
   private CompletableFuture<?> pending = CompletableFuture.completedFuture(null);
   private long proposedNanos;
@@ -26,6 +27,7 @@ final class TimerLoop implements Poller {
   private TimerLoop(Replica<?, ?, ?> replica, Proposer<?, ?> proposer) {
     this.replica = replica;
     this.proposer = proposer;
+    this.stopped = proposer.raft().stopped();
   }
 
   /** Starts the loop, which the caller must stop. */
@@ -44,11 +46,11 @@ final class TimerLoop implements Poller {
     long dueMs = replica.timerMs();
     if (!pending.isDone()
         || dueMs == Replica.NEVER
-        || proposer.raft().stopped().isDone()
+        || stopped.isDone()
         || proposer.raft().view().role() != Role.LEADER) {
       return IDLE;
     }
-    long waitMs = dueMs - proposer.now();
+    long waitMs = dueMs - proposer.clock().now();
     if (waitMs > 0) {
       return nowNanos + TimeUnit.MILLISECONDS.toNanos(Math.min(waitMs, MAX_SLEEP_MS));
     }

@@ -23,10 +23,10 @@ package dev.trimaran.raft.typed;
  * <p>The state must be a tree: a mutable object that is referenced twice is restored as two
  * objects.
  *
- * <p>The state's JSON is limited to 2 GiB and 200 levels of nesting, and commands and queries wait
- * while the node encodes it. A state that cannot be encoded, such as one with a cycle or a sorted
- * map with a comparator, stops the node. A state that would be restored differently, such as a map
- * in access order, causes a warning.
+ * <p>The state's JSON is limited to 200 levels of nesting, and commands and queries wait while the
+ * node encodes it. A state that cannot be encoded, such as one with a cycle or a sorted map with a
+ * comparator, stops the node. A state that would be restored differently, such as a map in access
+ * order, causes a warning.
  *
  * @param <C> the commands, usually a sealed interface of records
  * @param <R> the results, including those of rejected commands

@@ -12,7 +12,9 @@ import dev.trimaran.raft.node.RaftNode;
 import dev.trimaran.raft.node.StateMachine;
 import dev.trimaran.raft.node.model.ClusterMember;
 import dev.trimaran.raft.node.model.MemberList;
+import dev.trimaran.raft.node.model.NodeLimits;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +22,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -65,10 +68,13 @@ public final class TypedNode<M extends TypedMachine<C, R>, C, R> implements Auto
   private final RaftGroups groups;
   private final Membership membership;
   private final RaftNode raft;
+  private final CompletableFuture<Void> stopped;
+  private final ClusterClock clock;
   private final Proposer<C, R> proposer;
   private final Listeners<M, C, R> listeners;
   private final Loops.@Nullable Loop timers;
   private final AtomicBoolean closed = new AtomicBoolean();
+  private final ReentrantLock backupLock = new ReentrantLock();
 
   private TypedNode(MachineType<M, C, R> type, NodeOptions options) throws IOException {
     var started = new CompletableFuture<RaftNode>();
@@ -84,6 +90,7 @@ public final class TypedNode<M extends TypedMachine<C, R>, C, R> implements Auto
     world = options.openWorld();
     groups = RaftGroups.open(world.world());
     try {
+      Backup.checkStart(options, world);
       membership = Membership.start(groups, options.membership());
       raft = groups.start(options.raft(), replica);
     } catch (IOException | RuntimeException | Error e) {
@@ -93,13 +100,15 @@ public final class TypedNode<M extends TypedMachine<C, R>, C, R> implements Auto
       }
     }
     started.complete(raft);
-    Duration timeout = options.raft().limits().proposalTimeout();
+    stopped = raft.stopped();
+    NodeLimits limits = options.raft().limits();
+    clock = new ClusterClock(world.world(), raft, limits, replica::timeMs, membership::clocks);
     proposer =
-        new Proposer<>(type, raft, world.world().clock(), options.ids(), () -> upgraded(timeout));
+        new Proposer<>(type, raft, clock, options.ids(), () -> upgraded(limits.proposalTimeout()));
     timers = type.isTimed() ? TimerLoop.start(world.world().loops(), replica, proposer) : null;
     listeners = new Listeners<>(type, replica);
     raft.onRoleChange(view -> listeners.leads(view.role() == Role.LEADER));
-    raft.stopped().whenComplete((ignored, failure) -> listeners.leads(false));
+    stopped.whenComplete((ignored, failure) -> listeners.leads(false));
     membership
         .stopped()
         .whenComplete((ignored, failure) -> {
@@ -144,6 +153,57 @@ public final class TypedNode<M extends TypedMachine<C, R>, C, R> implements Auto
   public static <M extends TypedMachine<C, R>, C, R> TypedNode<M, C, R> start(
       Class<M> machine, NodeOptions options) throws IOException {
     return new TypedNode<>(MachineType.of(machine), options);
+  }
+
+  /**
+   * Creates the first node of a new cluster from a {@linkplain #backup backup}, or from the data
+   * directory of a stopped node whose cluster has lost its majority. The source is not changed.
+   * Commands that it lacks are lost. Its state, timers and command IDs are restored, but its
+   * members are not, and the indexes of {@link Change.Applied} start again.
+   *
+   * <p>Restore only one node. Start it and the other founders with the list that this method
+   * returns; the others need empty directories, and join the restored node. The nodes of the old
+   * cluster cannot connect to the new one, but stop them, so that no client reaches them.
+   *
+   * @param options the settings of one founder, with the new cluster's addresses and an empty
+   *     directory
+   * @return the new cluster's founders for {@link NodeOptions#of}, in which the restored node's
+   *     address has a suffix. They are also stored in the file {@code founders} in its directory.
+   * @throws IOException if the source is damaged, in use or unreadable for this machine, or the
+   *     directory is not empty
+   */
+  public static <M extends TypedMachine<C, R>, C, R> List<String> restore(
+      Class<M> machine, Path source, NodeOptions options) throws IOException {
+    var replica = new Replica<>(MachineType.of(machine), (step, state, outcome) -> {});
+    return Backup.restore(replica, source, options);
+  }
+
+  /**
+   * Saves the state, its timers and the recent command IDs to a file, for {@link #restore}. The
+   * backup includes every command that completed before this call. As for a snapshot, this node's
+   * commands and queries wait while the state is encoded. An existing file is replaced once the new
+   * one is durable.
+   *
+   * @throws RaftException if no majority confirms that this node's state is current
+   */
+  public void backup(Path file) throws IOException {
+    checkUsable();
+    backupLock.lock();
+    try {
+      await(raft.readIndex());
+      Backup.write(file, snapshotOrStop());
+    } finally {
+      backupLock.unlock();
+    }
+  }
+
+  private StateMachine.Snapshot snapshotOrStop() {
+    try {
+      return replica.snapshot();
+    } catch (RuntimeException | Error e) {
+      raft.fail(e); // The replica can no longer undo a command.
+      throw e;
+    }
   }
 
   /**
@@ -215,9 +275,15 @@ public final class TypedNode<M extends TypedMachine<C, R>, C, R> implements Auto
    * Like {@link #query}, but reads this node's state as it is, even without a majority. The state
    * includes the commands that have completed on this node, and may lack any others. After a
    * restart, it may be older than before until the node has found a leader.
+   *
+   * @throws RaftException if a failure has stopped the node, whose state would never change again
    */
   public <T extends @Nullable Object> T queryLocal(Function<? super M, T> query) {
     checkUsable();
+    if (stopped.isDone()) {
+      throw new RaftException(
+          RaftException.Reason.STOPPED, "the node has stopped; raft().stopped() has the cause");
+    }
     return replica.query(query);
   }
 
@@ -275,13 +341,14 @@ public final class TypedNode<M extends TypedMachine<C, R>, C, R> implements Auto
     }
     try (world;
         groups) {
-      if (!raft.stopped().isDone()) {
+      if (!stopped.isDone()) {
         raft.takeSnapshot().get(FINAL_SNAPSHOT_TIMEOUT_SECONDS, TimeUnit.SECONDS);
       }
     } catch (ExecutionException | TimeoutException | InterruptedException e) {
       interrupted |= e instanceof InterruptedException;
       LOG.warn("closed without a snapshot, so the next start replays the log: {}", e.toString());
     } finally {
+      clock.close();
       listeners.close();
       if (interrupted) {
         Thread.currentThread().interrupt();

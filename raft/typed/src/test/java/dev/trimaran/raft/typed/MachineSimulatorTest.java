@@ -137,6 +137,42 @@ class MachineSimulatorTest {
         2);
   }
 
+  /** A random number never matches a ticket, so only the state can reveal the bug. */
+  static final class Tickets implements TypedMachine<Long, Boolean> {
+    long open = 1L << 40;
+    int redeemed;
+
+    @Override
+    public Boolean apply(Long ticket) {
+      if (ticket == open) {
+        open++;
+        redeemed++;
+      }
+      return ticket == open - 1;
+    }
+  }
+
+  @Test
+  void generatesCommandsFromTheStateOfEachRun() {
+    assertThatThrownBy(() ->
+            MachineSimulator.check(
+                Tickets.class,
+                (tickets, random) -> tickets.open,
+                tickets -> assertThat(tickets.redeemed).isLessThan(150)))
+        .hasMessageContaining("command 150,");
+
+    Set<Integer> inCluster = new HashSet<>();
+    var type = MachineType.of(Tickets.class);
+    var scenario =
+        new Scenario<>(
+            type,
+            40,
+            (position, tickets) -> type.encodeCommand(tickets.open),
+            tickets -> inCluster.add(tickets.redeemed));
+    new ClusterScenario<>(scenario, new Simulation(1)).run();
+    assertThat(inCluster).contains(1, 2, 3);
+  }
+
   @Test
   void findsNondeterminism() {
     finds(ReadsTheClock.class, "is not deterministic; look for");

@@ -21,10 +21,19 @@ class ManualTest {
     }
   }
 
+  /** Only compiled. {@link BackupTest} runs the same calls. */
+  static List<String> backUpAndRestore(TypedNode<Bank, ?, ?> node, List<String> addresses)
+      throws IOException {
+    node.backup(Path.of("bank.backup"));
+    var options = NodeOptions.of(1, addresses, Path.of("restored-1"));
+    List<String> founders = TypedNode.restore(Bank.class, Path.of("bank.backup"), options);
+    return founders;
+  }
+
   @Test
   void theManualShowsCompiledCode() throws IOException {
     var code = new StringBuilder();
-    for (String name : List.of("Bank", "ManualTest", "MachineSimulatorTest")) {
+    for (String name : List.of("Bank", "ManualTest", "MachineSimulatorTest", "DeploymentTest")) {
       code.append(
           Files.readString(Path.of("src/test/java/dev/trimaran/raft/typed", name + ".java")));
     }
@@ -36,9 +45,9 @@ class ManualTest {
         .endsWith(seats.substring(seats.indexOf("/**")));
     code.append(seats).append(Files.readString(example.resolve("BoxOffice.java")));
     String page = Files.readString(Path.of("../../docs/raft/library.md"));
-    String typedPart = page.substring(0, page.indexOf("## Use TLS between nodes"));
+    String typedPart = page.replaceAll("(?s)## Use TLS.*?\n## |## The byte-level API.*", "");
     assertThat(Pattern.compile("(?s)```java\n(.*?)```").matcher(typedPart).results())
-        .hasSize(6)
+        .hasSize(9)
         .allSatisfy(block -> assertThat(code).containsIgnoringWhitespaces(block.group(1)));
   }
 }

@@ -13,6 +13,7 @@ import dev.trimaran.testsupport.Soak;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,12 +29,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The example of the reservations on three processes, whose leader is killed repeatedly. */
+/** The example of the reservations on three processes, with failovers and a restore. */
 @Tag("soak")
 class SeatsIT {
 
@@ -78,8 +80,10 @@ class SeatsIT {
 
   @TempDir Path directory;
 
-  private final String founders =
-      String.join(",", FreePorts.pick(3).stream().map(port -> "127.0.0.1:" + port).toList());
+  private final List<String> addresses =
+      FreePorts.pick(6).stream().map(port -> "127.0.0.1:" + port).toList();
+  private List<String> founders = addresses.subList(0, 3);
+  private String prefix = "n";
   private final Map<Integer, Process> processes = new ConcurrentHashMap<>();
   private final Map<Integer, PrintWriter> inputs = new ConcurrentHashMap<>();
   private final Map<String, CompletableFuture<String>> pending = new ConcurrentHashMap<>();
@@ -92,7 +96,8 @@ class SeatsIT {
 
   private void start(int id) throws IOException {
     List<String> command = new ArrayList<>(ChildJvm.java(SeatsProcess.class.getName(), "64m"));
-    command.addAll(List.of("" + id, founders, directory.resolve("n" + id).toString()));
+    command.addAll(
+        List.of("" + id, String.join(",", founders), directory.resolve(prefix + id).toString()));
     Process process =
         new ProcessBuilder(command).redirectError(directory.resolve(id + ".log").toFile()).start();
     processes.put(id, process);
@@ -197,6 +202,67 @@ class SeatsIT {
     Checker.of(new SeatModel()).assertLinearizable(List.copyOf(history));
     System.out.printf(
         "%s calls, %s repeats, %s expiries%n", history.size(), repeats, expiries.size());
+  }
+
+  private String ask(int node, String id, String request) {
+    var answer = new CompletableFuture<String>();
+    pending.put(id, answer);
+    requireNonNull(inputs.get(node)).println(id + " " + request);
+    return answer.orTimeout(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
+  }
+
+  @Test
+  void eachReservationThatIsPendingInABackupExpiresOnceAtOtherAddresses() throws Exception {
+    for (int id = 1; id <= 3; id++) {
+      start(id);
+    }
+    List<Thread> clients =
+        IntStream.range(0, 4).mapToObj(n -> Thread.startVirtualThread(() -> runClient(n))).toList();
+    Await.until("reservations expire under load", () -> expiries.size() > 10);
+    assertThat(ask(1, "once", "reserve last ann")).isEqualTo("true");
+    ask(2, "saving", "backup seats.backup");
+    stop();
+    Await.until("the clients finish", () -> clients.stream().noneMatch(Thread::isAlive));
+
+    Path backup = directory.resolve("seats.backup");
+    Seats saved = savedState(backup);
+    List<String> unconfirmed = new ArrayList<>();
+    for (var next = saved.nextTimer(); next.isPresent(); next = saved.nextTimer()) {
+      unconfirmed.add(((Seats.Expire) next.get().command()).seat());
+      saved.apply(next.get().command());
+    }
+    assertThat(unconfirmed).hasSizeGreaterThan(1);
+    expiries.clear();
+    prefix = "restored";
+    var options = NodeOptions.of(2, addresses.subList(3, 6), directory.resolve(prefix + 2));
+    founders = TypedNode.restore(Seats.class, backup, options);
+    for (int id = 1; id <= 3; id++) {
+      start(id);
+    }
+
+    Await.until("the pending reservations expire", () -> expiries.size() >= unconfirmed.size());
+    assertThat(call(new Request("reserve", "next", "bob"), new Random(0))).isEqualTo("true");
+    assertThat(ask(2, "once", "reserve last ann")).isEqualTo("true");
+    unconfirmed.add("next");
+    Await.until("a later reservation expires", () -> expiries.size() >= unconfirmed.size());
+    assertThat(expiries.keySet())
+        .map(Expiry::seat)
+        .containsExactlyInAnyOrderElementsOf(unconfirmed);
+    for (int id : List.of(1, 3)) {
+      assertThat(ask(id, "free" + id, "get last")).as("the ID is known").isEqualTo("free");
+      for (var sold : saved.customers.entrySet()) {
+        assertThat(ask(id, "sold", "get " + sold.getKey())).isEqualTo(sold.getValue());
+      }
+    }
+  }
+
+  private static Seats savedState(Path backup) throws IOException {
+    var replica = new Replica<>(MachineType.of(Seats.class), (step, state, outcome) -> {});
+    try (var in = new GZIPInputStream(Files.newInputStream(backup))) {
+      assertThat(in.readNBytes(9)).asString().isEqualTo("TRMTYPED\1");
+      replica.restore(in);
+    }
+    return replica.query(state -> state);
   }
 
   @AfterEach

@@ -6,6 +6,7 @@ import dev.trimaran.raft.node.model.SnapshotPolicy;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -37,6 +38,7 @@ final class SeatsProcess {
             switch (words[1]) {
               case "reserve" -> node.executeAsync(words[0], new Seats.Reserve(words[2], words[3]));
               case "confirm" -> node.executeAsync(words[0], new Seats.Confirm(words[2], words[3]));
+              case "backup" -> backup(node, Path.of(args[2]).resolveSibling(words[2]));
               default ->
                   CompletableFuture.supplyAsync(
                       () -> node.query(seats -> seats.customers.getOrDefault(words[2], "free")),
@@ -45,5 +47,18 @@ final class SeatsProcess {
         answer.thenAccept(result -> System.out.println("answer " + words[0] + " " + result));
       }
     }
+  }
+
+  private static CompletableFuture<String> backup(TypedNode<?, ?, ?> node, Path file) {
+    return CompletableFuture.supplyAsync(
+        () -> {
+          try {
+            node.backup(file);
+            return "saved";
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        },
+        Thread::startVirtualThread);
   }
 }

@@ -66,7 +66,7 @@ class TimersAndIdsTest {
   }
 
   private void tick(long timeMs) {
-    replica.apply(++index, 1, LogEntry.tick(timeMs).encode());
+    replica.apply(++index, 1, new LogEntry(timeMs, true, null, new byte[0]).encode());
   }
 
   private List<String> log() {
@@ -200,8 +200,8 @@ class TimersAndIdsTest {
     byte[] entry = new LogEntry(5, false, null, command).encode();
     assertThat(entry).asString().isEqualTo("\1\"a\"");
     plain.apply(1, 1, entry);
-    assertThat(snapshot(plain)).asString().isEqualTo("\1{\"words\":[\"a\"]}");
-    assertThatThrownBy(() -> plain.apply(2, 1, LogEntry.tick(5).encode()))
+    assertThat(snapshot(plain)).asString().isEqualTo("\1{\"words\":[\"a\"]}\n{\"words\":[]}");
+    assertThatThrownBy(() -> plain.apply(2, 1, new LogEntry(5, true, null, new byte[0]).encode()))
         .hasMessageContaining("TimedMachine");
 
     var id = new LogEntry.Id(new UUID(1, 2), 3, LIMITS);

@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.NodeId;
+import dev.trimaran.base.port.Clock;
 import dev.trimaran.raft.node.member.list.ListChanges;
 import dev.trimaran.raft.node.member.list.NodeReport;
 import dev.trimaran.raft.node.model.ClusterMember;
@@ -30,17 +31,24 @@ final class LocalMember {
   /** The first byte of a probe that also checks whether the node has caught up. */
   private static final byte READINESS = 2;
 
+  /** The first byte of a probe whose answer has the wall clock as its only attribute. */
+  private static final byte CLOCK = 3;
+
+  private static final String CLOCK_ATTRIBUTE = "trimaran.clock";
+
   private static final int MAX_ATTRIBUTE_CHARACTERS = 4096;
 
   private final MemberSettings settings;
   private final LocalGroups groups;
   private final MemberLoop loop;
+  private final Clock clock;
   private final Set<Long> allGroups;
   private final List<Function<ClusterMember, @Nullable String>> gates =
       new CopyOnWriteArrayList<>();
   private volatile Map<String, String> attributes = Map.of();
 
-  LocalMember(MemberSettings settings, LocalGroups groups, MemberLoop loop) {
+  LocalMember(MemberSettings settings, LocalGroups groups, MemberLoop loop, Clock clock) {
+    this.clock = clock;
     this.settings = settings;
     this.groups = groups;
     this.loop = loop;
@@ -122,6 +130,10 @@ final class LocalMember {
 
   /** Answers a probe from a member. */
   CompletableFuture<byte[]> answer(MemberList list, byte[] probe) {
+    if (probe.length > 0 && probe[0] == CLOCK) {
+      var time = Map.of(CLOCK_ATTRIBUTE, Long.toString(clock.currentTimeMillis()));
+      return completedFuture(new NodeReport(Map.of(), "", false, time).encode());
+    }
     boolean check = probe.length > 0 && probe[0] == READINESS && mayVote(list);
     return (check ? isCaughtUp() : completedFuture(false))
         .thenApply(
@@ -144,6 +156,20 @@ final class LocalMember {
     }
     return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
         .handle((result, failure) -> reports);
+  }
+
+  /** Reads the other voters' clocks. Earlier releases answer as they do to a plain probe. */
+  CompletableFuture<Map<NodeId, Long>> clocks(MemberList list) {
+    Set<NodeId> peers = new TreeSet<>(list.voters());
+    peers.remove(settings.self());
+    return probe(peers, CLOCK, settings.electionTimeout())
+        .thenApply(reports -> {
+          Map<NodeId, Long> clocks = new TreeMap<>();
+          reports.forEach((peer, report) ->
+              clocks.put(
+                  peer, Long.valueOf(report.attributes().getOrDefault(CLOCK_ATTRIBUTE, "0"))));
+          return clocks;
+        });
   }
 
   /** Asks a learner whether it has caught up, and asks this node for comparison. */

@@ -71,7 +71,7 @@ public final class MemberRuntime {
     MemberList stored = file.read();
     this.list = stored != null && stored.version() > known.version() ? stored : known;
     this.replicated = new ReplicatedList(state, groups, loop, list);
-    this.local = new LocalMember(settings, groups, loop);
+    this.local = new LocalMember(settings, groups, loop, world.clock());
     this.duties = new MemberDuties(settings, groups, replicated, local, loop, this::dutyFailed);
     this.requests = new MemberRequests(settings, replicated, local, loop, world.randomness());
     updatePeers();
@@ -131,6 +131,10 @@ public final class MemberRuntime {
 
   public CompletableFuture<List<MemberStatus>> status() {
     return submit(unused -> requests.status(list));
+  }
+
+  public CompletableFuture<Map<NodeId, Long>> clocks() {
+    return submit(unused -> local.clocks(list));
   }
 
   public CompletableFuture<ClusterMember> add(NewMember member, @Nullable NodeId replaces) {

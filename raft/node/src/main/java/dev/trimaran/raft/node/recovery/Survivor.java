@@ -1,12 +1,15 @@
 package dev.trimaran.raft.node.recovery;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.World;
 import dev.trimaran.raft.core.membership.ConfigurationCodec;
 import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.Entry;
 import dev.trimaran.raft.core.model.EntryKind;
 import dev.trimaran.raft.core.model.SnapshotMeta;
+import dev.trimaran.raft.node.apply.Machine;
+import dev.trimaran.raft.node.apply.ReplicatedState;
 import dev.trimaran.raft.node.member.Fence;
 import dev.trimaran.raft.node.member.LogConfiguration;
 import dev.trimaran.raft.node.member.MemberFile;
@@ -16,6 +19,7 @@ import dev.trimaran.raft.node.model.DamagedFileException;
 import dev.trimaran.raft.node.model.StoredLog;
 import dev.trimaran.raft.node.requests.CommandCodec;
 import dev.trimaran.raft.node.settings.NodeSettings;
+import dev.trimaran.raft.node.snapshot.SnapshotStore;
 import dev.trimaran.raft.node.startup.StoredState;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -66,6 +70,20 @@ public record Survivor(NodeSettings config, StoredState stored, @Nullable Member
     return snapshot == null
         ? new StoredLog(0, 0, latest, caughtUp)
         : new StoredLog(snapshot.term(), snapshot.index(), latest, caughtUp);
+  }
+
+  /** Applies the snapshot and all later entries, as the node would after a recovery. */
+  public void applyTo(Machine machine, Disk disk) throws IOException {
+    var state = new ReplicatedState(machine, alone());
+    SnapshotStore.Stored snapshot = stored.snapshot();
+    if (snapshot != null) {
+      state.restore(disk, snapshot.path(), config.identity());
+    }
+    long restored = state.index();
+    state.replay(
+        stored.restored().entries().stream().filter(entry -> entry.index() > restored).toList(),
+        disk,
+        () -> false);
   }
 
   private Configuration inLog() {

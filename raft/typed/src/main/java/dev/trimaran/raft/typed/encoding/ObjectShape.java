@@ -36,9 +36,15 @@ record ObjectShape(Structure structure, Map<String, Property> properties) implem
     Shape.expect(JsonToken.START_OBJECT, in.currentToken());
     Map<Field, @Nullable Object> values = new HashMap<>();
     while (in.nextToken() != JsonToken.END_OBJECT) {
-      Property property = Shape.named(properties, in.currentName(), structure.type());
-      in.nextToken();
-      values.put(property.field(), property.shape().read(in));
+      String name = in.currentName();
+      if (properties.containsKey(name) || structure.type().isRecord()) {
+        Property property = Shape.named(properties, name, structure.type());
+        in.nextToken();
+        values.put(property.field(), property.shape().read(in));
+      } else {
+        var unused = (UnusedFields) in.objectReadContext();
+        unused.skip(in, () -> Shape.unknown(properties, name, structure.type()));
+      }
     }
     return structure.create(values);
   }

@@ -43,9 +43,13 @@ interface Shape {
   static <T> T named(Map<String, T> declared, String name, Class<?> owner) {
     T found = declared.get(name);
     if (found == null) {
-      throw new IllegalArgumentException(
-          "%s has no '%s', only %s".formatted(owner.getSimpleName(), name, declared.keySet()));
+      throw unknown(declared, name, owner);
     }
     return found;
+  }
+
+  static RuntimeException unknown(Map<String, ?> declared, String name, Class<?> owner) {
+    return new IllegalArgumentException(
+        "%s has no '%s', only %s".formatted(owner.getSimpleName(), name, declared.keySet()));
   }
 }

@@ -4,6 +4,7 @@ import dev.trimaran.base.Checks;
 import java.lang.reflect.Field;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -54,6 +55,11 @@ final class Shapes {
             + ", which cannot be stored; use a record, sealed interface or final class"
             + " without type parameters or a superclass, a List, Set, Map, Deque or Optional,"
             + " or a simple value such as a number, String, enum or Instant");
+  }
+
+  /** Returns the shapes of all records, classes and sealed interfaces that have been derived. */
+  Collection<Shape> all() {
+    return known.values();
   }
 
   private Shape object(Class<?> type) {

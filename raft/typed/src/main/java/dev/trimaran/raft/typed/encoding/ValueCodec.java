@@ -3,15 +3,20 @@ package dev.trimaran.raft.typed.encoding;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.lang.reflect.Type;
 import java.util.HashMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
-import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamWriteConstraints;
+import tools.jackson.core.StreamWriteFeature;
 import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.JsonWriteFeature;
@@ -30,7 +35,7 @@ public final class ValueCodec<T> {
   static final int MAX_DEPTH = 200;
 
   // The reader must accept everything that the writer produces, including unpaired surrogates.
-  private static final JsonFactory JSON =
+  static final JsonFactory JSON =
       JsonFactory.builder()
           .streamReadConstraints(
               StreamReadConstraints.builder()
@@ -40,24 +45,30 @@ public final class ValueCodec<T> {
           .streamWriteConstraints(
               StreamWriteConstraints.builder().maxNestingDepth(MAX_DEPTH).build())
           .disable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
+          .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
           .build();
 
+  private final Shapes shapes;
   private final Shape shape;
+
+  /** Computed at its first use, because that calls the application's constructors. */
+  private volatile byte @Nullable [] trailer;
 
   /**
    * Checks a type and all types that it contains. Errors refer to the value by its {@code role}.
    */
   public ValueCodec(Type type, String role) {
-    this(new Shapes(true).of(type, role));
+    this(new Shapes(true), type, role);
   }
 
-  private ValueCodec(Shape shape) {
-    this.shape = shape;
+  private ValueCodec(Shapes shapes, Type type, String role) {
+    this.shapes = shapes;
+    this.shape = shapes.of(type, role);
   }
 
   /** Returns the codec of release 0.4.0, which restores enum maps and sets with insertion order. */
   public static <T> ValueCodec<T> withUnsortedEnums(Class<T> type) {
-    return new ValueCodec<>(new Shapes(false).of(type, type.getName()));
+    return new ValueCodec<>(new Shapes(false), type, type.getName());
   }
 
   /**
@@ -86,15 +97,51 @@ public final class ValueCodec<T> {
     return bytes.toByteArray();
   }
 
-  @SuppressWarnings("unchecked") // the shape was derived from T
+  /** Writes a value, and the trailer that lets older code ignore its {@link UnusedFields}. */
+  public void encodeState(T value, OutputStream out) {
+    byte[] known = trailer;
+    if (known == null) {
+      known = UnusedFields.trailer(shapes.all()).getBytes(UTF_8);
+      trailer = known;
+    }
+    try {
+      out.write(VERSION);
+      write(shape, value, out, false);
+      out.write(known);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   public T decode(byte[] bytes) {
-    if (bytes.length < 2 || bytes[0] != VERSION) {
+    checkVersion(bytes.length < 2 ? 0 : bytes[0]);
+    return read(unused -> JSON.createParser(unused, bytes, 1, bytes.length - 1));
+  }
+
+  public T decode(InputStream bytes) {
+    try {
+      checkVersion(bytes.read());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return read(unused -> JSON.createParser(unused, bytes));
+  }
+
+  private static void checkVersion(int found) {
+    if (found != VERSION) {
       throw new IllegalArgumentException(
           "the data is not in version " + VERSION + " of the typed state machine format");
     }
-    try (JsonParser in = JSON.createParser(ObjectReadContext.empty(), bytes, 1, bytes.length - 1)) {
+  }
+
+  @SuppressWarnings("unchecked") // the shape was derived from T
+  private T read(Function<UnusedFields, JsonParser> parser) {
+    var unused = new UnusedFields();
+    try (JsonParser in = parser.apply(unused)) {
       in.nextToken();
-      return (T) shape.readValue(in);
+      T value = (T) shape.readValue(in);
+      unused.verify(in);
+      return value;
     } catch (IllegalArgumentException e) {
       throw e;
     } catch (RuntimeException e) {
@@ -114,7 +161,7 @@ public final class ValueCodec<T> {
   }
 
   private static void write(
-      Shape shape, @Nullable Object value, ByteArrayOutputStream bytes, boolean canonical) {
+      Shape shape, @Nullable Object value, OutputStream bytes, boolean canonical) {
     try (JsonGenerator out = JSON.createGenerator(ObjectWriteContext.empty(), bytes)) {
       shape.write(value, out, canonical);
     } catch (StreamConstraintsException e) {
