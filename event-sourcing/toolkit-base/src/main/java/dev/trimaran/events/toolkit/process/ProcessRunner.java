@@ -356,7 +356,7 @@ final class ProcessRunner<S, E> {
             recorded.context(),
             recorded.metadata(),
             null);
-    history.findErasures();
+    catchUp(); // The command may have been slow, and its step may have been lost or erased since.
     rejections++;
     if (rejections > MAX_REJECTIONS && instance.accepts(input)) {
       throw new ProcessLimitException(
