@@ -1,5 +1,6 @@
 package dev.trimaran.raft.typed;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.io.loopback.FreePorts;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Each node's state, and its JSON, fills a quarter of the node's heap. */
 class LargeStateIT {
 
-  private static final int HEAP_MIB = Integer.getInteger("heap.mib", 160);
+  private static final int HEAP_MIB = 160;
   private static final int JOB_BYTES = 32 << 10;
   private static final int JOBS = HEAP_MIB / 4 * ((1 << 20) / JOB_BYTES);
 
@@ -73,7 +74,7 @@ class LargeStateIT {
 
   private void start(int id) throws IOException {
     List<String> command = new ArrayList<>(ChildJvm.java(getClass().getName(), HEAP_MIB + "m"));
-    command.replaceAll(flag -> flag.replace("UseSerialGC", System.getProperty("gc", "UseG1GC")));
+    command.replaceAll(flag -> flag.replace("UseSerialGC", "UseG1GC"));
     command.add(1, "-XX:+ExitOnOutOfMemoryError");
     command.addAll(List.of("" + id, founders, directory.resolve("n" + id).toString()));
     processes.put(
@@ -82,7 +83,7 @@ class LargeStateIT {
   }
 
   private void run(int id, String action) throws IOException {
-    Process process = processes.get(id);
+    Process process = requireNonNull(processes.get(id));
     new PrintWriter(process.outputWriter(), true).println(action);
     assertThat(process.inputReader().readLine())
         .as("%s on node %s: %s", action, id, Files.readString(directory.resolve(id + ".log")))
@@ -96,7 +97,7 @@ class LargeStateIT {
     }
     run(1, "fill " + JOBS);
     run(3, "snapshot");
-    processes.get(3).destroyForcibly().waitFor();
+    requireNonNull(processes.get(3)).destroyForcibly().waitFor();
     run(1, "fill " + JOBS);
     run(1, "fill " + JOBS);
     run(2, "fail");
