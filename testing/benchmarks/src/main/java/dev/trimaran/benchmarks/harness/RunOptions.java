@@ -32,7 +32,9 @@ public final class RunOptions {
   @Option(
       names = "--released",
       paramLabel = "PATH",
-      description = "Path of the trimaran script of an earlier release, which is measured as well.")
+      description =
+          "Path of the trimaran script of an earlier release, which is measured as well. Run its"
+              + " train subcommand first, so that both programs have the same kind of AOT cache.")
   String released = "";
 
   @Option(

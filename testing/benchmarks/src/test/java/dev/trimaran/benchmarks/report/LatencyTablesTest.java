@@ -35,16 +35,16 @@ class LatencyTablesTest {
   }
 
   @Test
-  void thePageShowsEachProgramThatRanAPhase() {
+  void thePageShowsEachProductThatRanAPhase() {
     String page = new PageTables(results()).update("<!-- results: latency -->\n<!-- end -->");
 
     assertThat(page.lines())
         .contains(
             "| cache, snapshot | Trimaran |  |  |  | 30.0 ms | 0 |  |  |",
-            "| cache, snapshot | Trimaran 1.0 |  |  |  | 1,510 ms | 2 |  |  |",
-            "| Measurement | Trimaran | Valkey 9.1.0 | Trimaran 1.0 |",
-            "| " + SATURATED.name() + ": share of throughput | 40.0 % | 80.0 % |  |")
-        .noneMatch(line -> line.startsWith("| cache, snapshot | Valkey"));
+            "| Measurement | Trimaran | Valkey 9.1.0 |",
+            "| " + SATURATED.name() + ": share of throughput | 40.0 % | 80.0 % |")
+        .noneMatch(line -> line.startsWith("| cache, snapshot | Valkey"))
+        .noneMatch(line -> line.contains("1,510 ms"));
   }
 
   @Test

@@ -20,8 +20,6 @@ record PageTables(Results results) {
   private static final Pattern VERSION = Pattern.compile("\\d+(\\.\\d+)+");
   private static final Map<String, String> PRODUCTS =
       Map.of(
-          SuiteResult.RELEASED,
-          "Trimaran",
           "valkey",
           "Valkey",
           "redis",
@@ -61,9 +59,10 @@ record PageTables(Results results) {
       List.of(
           new Headline(
               "Key-value reads, 100 clients", "kv", "linearizable read, 100 clients", WARM),
-          new Headline("Key-value puts, 100 clients", "kv", "put, 100 clients", WARM),
           new Headline("Key-value puts, 1 client", "kv", "put, 1 client", COLD),
           new Headline("Pipelined `SET` in a cache cluster", "cache-cluster", CLUSTER_SET, WARM),
+          new Headline(
+              "Worst cache latency during a snapshot", LATENCY, "cache, snapshot: maximum", WARM),
           new Headline(
               "Memory of a cache server with 100,000 keys",
               "cache",
@@ -154,13 +153,13 @@ record PageTables(Results results) {
     return out.toString();
   }
 
-  /** Returns a line for each phase and program. This table may include the earlier release. */
+  /** Returns a line for each phase and program. */
   private static String latencies(SuiteResult suite) {
     List<String> titles = new ArrayList<>(List.of("Phase", "Program"));
     LATENCY_METRICS.forEach(metric -> titles.add(metric.label()));
     var out = new StringBuilder(header(titles));
     for (Row row : suite.rows()) {
-      for (String program : suite.programs().keySet()) {
+      for (String program : products(suite)) {
         if (suite.spread(row.name(), WARM, program, Metric.ERRORS).count() > 0) {
           List<String> cells = new ArrayList<>(List.of(row.name(), title(suite, program)));
           LATENCY_METRICS.forEach(
@@ -174,8 +173,7 @@ record PageTables(Results results) {
 
   /** Returns the results of the latency suite that are not latencies, such as a restart's time. */
   private static String otherResults(SuiteResult suite) {
-    List<String> programs =
-        suite.programs().keySet().stream().filter(name -> !name.equals("etcd")).toList();
+    List<String> programs = products(suite).stream().filter(name -> !name.equals("etcd")).toList();
     List<String> titles = new ArrayList<>(List.of("Measurement"));
     programs.forEach(program -> titles.add(title(suite, program)));
     var out = new StringBuilder(header(titles));
@@ -191,6 +189,13 @@ record PageTables(Results results) {
       }
     }
     return out.toString();
+  }
+
+  /** The manual compares only products, so it omits an earlier release that also ran. */
+  private static List<String> products(SuiteResult suite) {
+    return suite.programs().keySet().stream()
+        .filter(name -> !name.equals(SuiteResult.RELEASED))
+        .toList();
   }
 
   private static String title(SuiteResult suite, String program) {
