@@ -173,7 +173,7 @@ final class Backup {
       if (log.lastIndex() == 0) {
         throw noData;
       } else if (!log.caughtUp()) {
-        LOG.warn("the node of {} had not caught up, so many commands may be missing", directory);
+        LOG.warn("the node of {} had not caught up, and may lack committed commands", directory);
       }
       LOG.info(
           "restoring {} up to entry {} of term {}", directory, log.lastIndex(), log.lastTerm());

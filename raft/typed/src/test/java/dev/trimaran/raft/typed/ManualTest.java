@@ -45,7 +45,7 @@ class ManualTest {
         .endsWith(seats.substring(seats.indexOf("/**")));
     code.append(seats).append(Files.readString(example.resolve("BoxOffice.java")));
     String page = Files.readString(Path.of("../../docs/raft/library.md"));
-    String typedPart = page.replaceAll("(?s)## Use TLS.*?\n## |## The byte-level API.*", "");
+    String typedPart = page.substring(0, page.indexOf("## Use TLS between nodes"));
     assertThat(Pattern.compile("(?s)```java\n(.*?)```").matcher(typedPart).results())
         .hasSize(9)
         .allSatisfy(block -> assertThat(code).containsIgnoringWhitespaces(block.group(1)));
