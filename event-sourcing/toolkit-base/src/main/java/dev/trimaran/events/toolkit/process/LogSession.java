@@ -92,7 +92,7 @@ abstract class LogSession implements Adapter.CallingSession {
   /** Adds the pending deadlines, and the calls that the previous holder may not have finished. */
   void recover(ProcessProgress progress, long position, List<Item> timers, List<Item> unfinished) {}
 
-  /** Returns whether a former holder has stored a step that no earlier call has checked. */
+  /** Returns whether a former holder has stored a step since the position of the last check. */
   boolean hasLateStepBefore(long position) {
     return false;
   }

@@ -154,8 +154,8 @@ final class ProcessAdapter<S, E> extends LogAdapter {
 
     /**
      * A former holder that runs release 0.7.0 is not fenced, and can fail before it has executed
-     * its late step. No input may reveal that step, as when it has expired a deadline. A checkpoint
-     * must therefore not pass it, and the next tenure resumes its process.
+     * its late step. If that step has expired a deadline, no later input leads to it. A checkpoint
+     * must therefore not pass the step, so that the next tenure resumes its process.
      */
     @Override
     boolean hasLateStepBefore(long position) {
