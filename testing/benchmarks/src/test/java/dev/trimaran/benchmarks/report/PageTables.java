@@ -17,7 +17,8 @@ import java.util.regex.Pattern;
 record PageTables(Results results) {
   private static final Pattern BLOCK =
       Pattern.compile("(?s)(<!-- results: (\\S+) -->\n).*?(<!-- end -->)");
-  private static final Pattern VERSION = Pattern.compile("\\d+(\\.\\d+)+");
+  // In kafka_2.13-4.1.1, the number after the underscore is Scala's version.
+  private static final Pattern VERSION = Pattern.compile("(?<![_\\d])\\d+(\\.\\d+)+");
   private static final Map<String, String> PRODUCTS =
       Map.of(
           "valkey",
