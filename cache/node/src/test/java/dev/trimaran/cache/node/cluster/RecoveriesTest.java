@@ -93,6 +93,11 @@ final class RecoveriesTest {
             new Setup(2, 1, Storage.SNAPSHOTS, false),
             bothLosePower,
             SecondFault.FIRST_TO_RETURN_RESTARTS),
+        // The primary loses power during the resync that has delivered the write to a spare node.
+        late(
+            new Setup(2, 1, Storage.EVERYSEC, true),
+            List.of(new Failure(1, Fault.STOP), bothLosePower.getLast()),
+            SecondFault.NEW_PRIMARY_CRASHES),
         late(synced, List.of(logEnd, primaryPauses), SecondFault.NONE),
         late(synced, List.of(new Failure(1, Fault.OLD_DIRECTORY), primaryPauses), SecondFault.NONE),
         late(

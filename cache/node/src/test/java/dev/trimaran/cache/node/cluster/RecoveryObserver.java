@@ -41,6 +41,12 @@ final class RecoveryObserver {
     long last;
     boolean keptData = true;
 
+    /**
+     * Whether the node has ever had the write in a complete replica. An unfinished resync may have
+     * delivered the write, but its replica can lack any other key, and therefore cannot serve.
+     */
+    boolean hadUsableWrite;
+
     /** When the node was last seen running with a complete replica. */
     long backMs = -1;
 
@@ -113,7 +119,7 @@ final class RecoveryObserver {
         && !requireNonNull(nodes.get(next.primary().node())).hasWrite) {
       givenUp = situation(NOTICE_MS);
       for (Node node : nodes.values()) {
-        node.wasHolder = node.isLoaded && node.hasWrite;
+        node.wasHolder = node.isLoaded && node.hasWrite && node.hadUsableWrite;
         node.mayHaveBeenHolder = !node.isLoaded;
       }
     }
@@ -152,6 +158,7 @@ final class RecoveryObserver {
       node.keptData |= row.inSync().contains(cache.node.view().self());
       node.hasWrite = hasWrite;
       node.isComplete = replica.isComplete();
+      node.hadUsableWrite |= hasWrite && node.isComplete;
       node.last = replica.last();
     }
     node.isLoaded = cache != null && cache.isServing();
