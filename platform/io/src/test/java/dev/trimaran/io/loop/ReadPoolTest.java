@@ -20,15 +20,19 @@ import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each test starts with more blocked reads of virtual threads than may run at the same time. */
-@EnabledForJreRange(minVersion = 24)
+/**
+ * Each test starts with more blocked reads of virtual threads than may run at the same time. Before
+ * Java 24, there is no such limit, and each read must run on its virtual thread.
+ */
 final class ReadPoolTest {
 
   private static final int POOL_THREADS = 16;
   private static final int CARRIERS = Runtime.getRuntime().availableProcessors();
+  private static final boolean HANDS_OFF = Runtime.version().feature() >= 24;
+  private static final int VIRTUAL_READERS = HANDS_OFF ? CARRIERS / 2 : POOL_THREADS + CARRIERS;
+  private static final int PLATFORM_READERS = HANDS_OFF ? POOL_THREADS : 0;
 
   private final CompletableFuture<Boolean> resumed = new CompletableFuture<>();
   private final Set<Thread> reading = ConcurrentHashMap.newKeySet();
@@ -48,7 +52,7 @@ final class ReadPoolTest {
       blocked.add(
           start(() -> ReadPool.call(() -> reading.add(Thread.currentThread()) && resumed.join())));
     }
-    Await.until("all reads", () -> reading.size() >= POOL_THREADS + CARRIERS / 2);
+    Await.until("all reads", () -> reading.size() >= VIRTUAL_READERS + PLATFORM_READERS);
   }
 
   @AfterEach
@@ -61,8 +65,8 @@ final class ReadPoolTest {
 
   @Test
   void readsOccupyAtMostHalfOfTheCarriersAndABoundedNumberOfOtherThreads() {
-    assertThat(reading).filteredOn(Thread::isVirtual).hasSize(CARRIERS / 2);
-    assertThat(reading).filteredOn(thread -> !thread.isVirtual()).hasSize(POOL_THREADS);
+    assertThat(reading).filteredOn(Thread::isVirtual).hasSize(VIRTUAL_READERS);
+    assertThat(reading).filteredOn(thread -> !thread.isVirtual()).hasSize(PLATFORM_READERS);
   }
 
   @Test
@@ -72,12 +76,14 @@ final class ReadPoolTest {
       DiskFile file = disk.open("file", Disk.IoQueue.BULK);
       FutureTask<Integer> read = start(() -> file.read(1, ByteBuffer.allocate(8)));
       FutureTask<Boolean> exists = start(() -> disk.exists("file"));
-      assertThat(read).isNotDone();
-      assertThat(exists).isNotDone();
+      if (HANDS_OFF) {
+        assertThat(read).isNotDone();
+        assertThat(exists).isNotDone();
+        resumed.complete(true);
+      }
 
-      resumed.complete(true);
-      assertThat(read.get()).isEqualTo(2);
-      assertThat(exists.get()).isTrue();
+      assertThat(read).succeedsWithin(Await.TIMEOUT).isEqualTo(2);
+      assertThat(exists).succeedsWithin(Await.TIMEOUT).isEqualTo(true);
     }
   }
 
