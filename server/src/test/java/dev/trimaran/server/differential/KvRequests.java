@@ -28,6 +28,12 @@ final class KvRequests {
   private boolean keeping;
 
   /**
+   * Whether the current transaction has a read that may be rejected. If so, its later puts are
+   * valid: etcd 3.4 checks all puts first, whereas etcd 3.6 and Trimaran check in request order.
+   */
+  private boolean hasInvalidRead;
+
+  /**
    * @param serializable whether to generate serializable reads, whose results are nondeterministic
    *     with more than one node
    */
@@ -115,6 +121,7 @@ final class KvRequests {
   /** Returns a transaction with up to two levels of nesting. */
   TxnRequest txn() {
     keeping = dice.percent(50);
+    hasInvalidRead = false;
     return txn(2);
   }
 
@@ -157,13 +164,15 @@ final class KvRequests {
         // In etcd, only the member that receives the request rejects it; the others write.
         range = range.toBuilder().clearRevision().build();
       }
+      hasInvalidRead |= !known.keeps(range.getRevision());
       return op.setRequestRange(range).build();
     }
     if (choice < 75) {
-      PutRequest put = put();
-      return op.setRequestPut(
-              keeping ? put : put.toBuilder().clearIgnoreValue().clearIgnoreLease().build())
-          .build();
+      PutRequest.Builder put = put().toBuilder();
+      if (!keeping || hasInvalidRead) {
+        put.clearIgnoreValue().clearIgnoreLease();
+      }
+      return op.setRequestPut(hasInvalidRead ? put.clearLease() : put).build();
     }
     if (choice < 88 || depth == 0) {
       DeleteRangeRequest delete = deleteRange();
