@@ -113,7 +113,7 @@
       <p class="empty">This key does not exist.</p>
     {/if}
     {#if isCurrent && found.value?.lock}
-      {@const { position, waiting, holder } = found.value.lock}
+      {const { position, waiting, holder } = $derived(found.value.lock)}
       <p class="callout">
         {#if position === 0}
           The client with this lease holds the lock, with the fencing token {shown?.created}.

@@ -54,20 +54,20 @@
     <thead>
       <tr>
         {#each visible as { name, width, kind } (name)}
-          <th scope="col" class:number={kind === "number"} style:width={width && `${width}rem`}>{name}</th>
+          <th scope="col" class={{ number: kind === "number" }} style:width={width && `${width}rem`}>{name}</th>
         {/each}
       </tr>
     </thead>
     <tbody>
       {#each shown?.items ?? [] as item, i (i)}
-        <tr class:selected={isSelected?.(item)}>
+        <tr class={{ selected: isSelected?.(item) }}>
           {#each visible as { name, text, href, kind } (name)}
-            {@const url = href?.(item)}
+            {const url = $derived(href?.(item))}
             <td class={kind === "badge" ? "" : kind}>
               {#if url}
                 <a href={url} aria-current={name === visible[0].name && isSelected?.(item) ? "true" : undefined}>{text(item)}</a>
               {:else}
-                <span class:badge={kind === "badge" && text(item)}>{text(item)}</span>
+                <span class={{ badge: kind === "badge" && text(item) }}>{text(item)}</span>
               {/if}
             </td>
           {/each}
@@ -83,7 +83,7 @@
 {#if shown && of.isSearching}<p class="loading">Searching …</p>{/if}
 {#if shown && of.isIncomplete}<p class="callout warn">Only a part of the data has been searched so far.</p>{/if}
 {#if cursor || next}
-  {@const back = previous[cursor]}
+  {const back = $derived(previous[cursor])}
   <nav class="row" aria-label="Pages of {name}">
     {#if cursor}<a href={to("")}>« {isFeed ? "Newest" : "First"}</a>{/if}
     {#if back}<a href={to(back)}>‹ {isFeed ? "Newer" : "Previous"}</a>{/if}

@@ -23,7 +23,7 @@
 
 <form {onsubmit} role="search" aria-label="Search">
   {#each fields as { param, label, example, options, isNumber } (param)}
-    <label class:short={options || isNumber}>
+    <label class={{ short: options || isNumber }}>
       {label}
       {#if options}
         <select name={param} value={page.param(param)}>

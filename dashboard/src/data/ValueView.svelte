@@ -28,7 +28,7 @@
 {#if value.size}
   <!-- A block that scrolls must be focusable, so that the keyboard can scroll it. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <pre role="group" aria-label={name} tabindex="0" class:dump={format === "Hex"}>{#if format === "JSON"}{#each tokens! as token, i (i)}<span class={token.kind}>{token.text}</span>{/each}{:else}{format === "Hex" ? dump : text}{/if}</pre>
+  <pre role="group" aria-label={name} tabindex="0" class={{ dump: format === "Hex" }}>{#if format === "JSON"}{#each tokens! as token, i (i)}<span class={token.kind}>{token.text}</span>{/each}{:else}{format === "Hex" ? dump : text}{/if}</pre>
 {/if}
 {#if value.truncated}
   <p class="callout warn">Only the beginning of this value is shown. Use a client or the <code>trimaran</code> command to read or change all of it.</p>

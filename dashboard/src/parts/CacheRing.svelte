@@ -100,7 +100,7 @@
     <Help topic="cache" />
   </div>
   <div class="halves">
-    <div class:outdated={isOutdated}>
+    <div class={{ outdated: isOutdated }}>
       {#key replayed && step}<Ring {ring} marked={place?.shard ?? marked} keySlot={place?.slot} changed={replayed?.changed} flows={replayed?.flows} />{/key}
       <Legend
         items={[
@@ -133,7 +133,7 @@
       {:else}
         <h3>Recent changes</h3>
         {#if page.param("ring")}<p class="callout warn">This page has not recorded the changes that the link names.</p>{/if}
-        <p id="ring-change" class:faint={!latest}>
+        <p id="ring-change" class={{ faint: !latest }}>
           {latest?.steps.at(-1)?.text ?? "While this page is open, it records suspicions, failovers and data movement for a replay."}
         </p>
         <div class="row">

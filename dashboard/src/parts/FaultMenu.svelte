@@ -84,7 +84,7 @@
     </p>
   {/if}
   {#each [choices.slice(0, mainCount), choices.slice(mainCount)] as row, i (i)}
-    <p class="row" class:main={i === 0}>
+    <p class={["row", { main: i === 0 }]}>
       {#each row as choice (choice.label)}
         <button class={i ? "small" : "danger"} data-fault={choice.fault} title={choice.effect} onclick={() => inject(choice)}>
           {choice.label}

@@ -25,7 +25,7 @@
 </label>
 <div id="key-place" aria-live="polite">
   {#if place}
-    {@const { primary, inSync, isUnavailable } = ring.shards[place.shard]}
+    {const { primary, inSync, isUnavailable } = $derived(ring.shards[place.shard])}
     <ol>
       <li>Hash <strong>{place.hash}</strong> <small>CRC16 of the {place.isTagged ? "tag in braces" : "key"}</small></li>
       <li>Slot <strong>{place.slot}</strong> <small>hash modulo {count(SLOTS)}</small></li>

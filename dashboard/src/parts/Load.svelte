@@ -102,20 +102,20 @@
     <div class="lanes">
       <div class="labels" aria-hidden="true" bind:clientWidth={labelsWidth}>
         {#each labels as { text, left, width, row }, i (i)}
-          <span class:latest={left + width >= labelsWidth} style:left="{left}px" style:width="{width}px" style:bottom="{14 * row}px">{text}</span>
+          <span class={{ latest: left + width >= labelsWidth }} style:left="{left}px" style:width="{width}px" style:bottom="{14 * row}px">{text}</span>
         {/each}
       </div>
       {#each drawn.lanes as { system, points, elections } (system)}
-        {@const verdict = health.verdicts.find(([name]) => name === system)?.[1]}
-        {@const status = STATUSES[verdict?.status ?? "unknown"]}
-        {@const shown = pointed === undefined ? health.recent(system) : points[pointed]}
+        {const verdict = $derived(health.verdicts.find(([name]) => name === system)?.[1])}
+        {const status = $derived(STATUSES[verdict?.status ?? "unknown"])}
+        {const shown = $derived(pointed === undefined ? health.recent(system) : points[pointed])}
         <div class="facts" id="system-{system}">
           <h3>{SYSTEMS[system]} <span class="badge {status.tone}">{status.word}</span></h3>
           <p class="reason">{verdict?.reason}</p>
           <dl>
             <div><dt>{UNITS[system]}</dt><dd>{shown ? measure(shown.throughput) : "unknown"}</dd></div>
             {#if shown}
-              <div><dt>errors/s</dt><dd class:error={shown.errors}>{measure(shown.errors)}</dd></div>
+              <div><dt>errors/s</dt><dd class={{ error: shown.errors }}>{measure(shown.errors)}</dd></div>
               {#each Object.entries({ p50: shown.p50Ms, p99: shown.p99Ms }) as [name, ms] (name)}
                 <div>
                   <dt>{name} {system === "cache" ? "execution time" : "latency"}</dt>
@@ -152,7 +152,7 @@
             clipsBursts
           />
           {#each elections as { group, node, term, t } (term)}
-            {@const text = `${groupName(group)}: ${node} was elected for term ${term}`}
+            {const text = $derived(`${groupName(group)}: ${node} was elected for term ${term}`)}
             <a class="election" href={momentOf(group, t)} title={text} aria-label={text} style:left={percent(x(t / 1e6))}></a>
           {/each}
           {#if pointed !== undefined}<i class="cursor" style:left={percent(pointed / POINTS)}></i>{/if}

@@ -78,7 +78,7 @@
   {#if title}<b>{title} {#if peak}<small>peak {measure(peak[1]!)}{unit}</small>{/if}</b>{/if}
   <svg viewBox="0 0 1000 100" preserveAspectRatio="none">
     {#each series as each, i (i)}
-      {@const all = parts(each)}
+      {const all = $derived(parts(each))}
       <g style:color={each.color}>
         {#if each.isFilled}
           <path class="area" d={all.map((part) => `M${base(part[0])} ${part.join(" ")} ${base(part.at(-1)!)}Z`).join("")} />

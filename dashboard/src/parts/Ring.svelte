@@ -68,14 +68,14 @@
     <circle class="pin" r="6" transform="translate({point(pointer, 163)})" />
   {/if}
   {#each flows.filter((flow) => flow.every((name) => places.has(name))) as [from, to] (`${from} ${to}`)}
-    {@const [start, end] = [0, 1].map((part) => between(places.get(from)!, places.get(to)!, radius + 4, part))}
+    {const [start, end] = $derived([0, 1].map((part) => between(places.get(from)!, places.get(to)!, radius + 4, part)))}
     <g class="flow">
       <line x1={start.x} y1={start.y} x2={end.x} y2={end.y} />
       <polygon points="2,0 -7,4.5 -7,-4.5" transform="translate({end.x} {end.y}) rotate({end.degrees})" />
     </g>
   {/each}
   {#each nodes.filter(({ name }) => places.has(name)) as { name, health } (name)}
-    {@const { x, y } = places.get(name)!}
+    {const { x, y } = $derived(places.get(name)!)}
     <g class={["member", page.hue(name)]} data-node={name} data-health={health} transform="translate({x} {y})">
       <circle r={radius} />
       <text y="-1" class="name">{name}</text>

@@ -44,7 +44,7 @@
 </script>
 
 <button class="small" {onclick} disabled={!replay && page.groups.length === 0} title="Save with the viewer as one HTML file">Save</button>
-<div role="status" class:visually-hidden={!outcome}>
+<div role="status" class={{ "visually-hidden": !outcome }}>
   {#if outcome}<p class={["callout", outcome.isError ? "alarm" : "ok"]}>{outcome.text}</p>{/if}
 </div>
 

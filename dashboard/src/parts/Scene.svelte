@@ -63,22 +63,22 @@
 <svg class="scene" viewBox="-240 {top} 480 {height}" role="img" aria-label={name}>
   {#each isSmall ? moment.nodes : [] as node (node.name)}
     {#each moment.nodes.filter((other) => other !== node) as other (other.name)}
-      {@const [a, b] = [point(node.name, other.name, 0), point(node.name, other.name, 1)]}
+      {const [a, b] = $derived([point(node.name, other.name, 0), point(node.name, other.name, 1)])}
       <line x1={a.x} y1={a.y} x2={b.x} y2={b.y} class="link" data-fault={node.links.get(other.name)} />
     {/each}
   {/each}
   {#each flights.filter(({ from, to }) => from !== to) as { message, from, to, part, fate }, i (i)}
-    {@const [start, end] = [point(from, to, 0), point(from, to, part)]}
+    {const [start, end] = $derived([point(from, to, 0), point(from, to, part)])}
     <g class={["trail", fate === "lost" ? "alarm" : messageTone(message), fate]}>
       <line x1={start.x} y1={start.y} x2={end.x} y2={end.y} />
       <path d="M2 0-7 4.5-7-4.5z" transform="translate({end.x} {end.y}) rotate({end.degrees})" />
     </g>
   {/each}
   {#each moment.nodes as node (node.name)}
-    {@const { x, y } = at.get(node.name)!}
-    {@const isUp = node.health === "alive"}
-    {@const word = isUp ? (node.state?.role ?? "no trace") : node.health}
-    {@const own = progress?.get(node.name)}
+    {const { x, y } = $derived(at.get(node.name)!)}
+    {const isUp = $derived(node.health === "alive")}
+    {const word = $derived(isUp ? (node.state?.role ?? "no trace") : node.health)}
+    {const own = $derived(progress?.get(node.name))}
     <g transform="translate({x} {y})" class={["node", page.hue(node.name), { down: !isUp }]} data-node={node.name} data-role={word}>
       {#if actors.includes(node.name)}<circle class="actor" r={radius + 11} />{/if}
       {#if own?.timer && isSmall}
@@ -88,20 +88,20 @@
       <circle class="body" r={radius} />
       {#if isSmall}
         <text y="-10" class="name">{node.name}</text>
-        <text y="6" class="role" class:long={word.length > 9}>{word}</text>
+        <text y="6" class={["role", { long: word.length > 9 }]}>{word}</text>
         <text y="21">{detail(node)}</text>
         {#each captions(own) as { text, tone }, i (i)}
-          {@const outward = y < 0 && tone === "neutral" ? x / 9 : 0}
+          {const outward = $derived(y < 0 && tone === "neutral" ? x / 9 : 0)}
           <text class={["caption", tone]} x={outward} y={y < 0 ? -radius - 15 - 16 * i : radius + 24 + 16 * i}>{text}</text>
         {/each}
       {/if}
     </g>
   {/each}
   {#each hasLabels && isSmall ? flights.filter(labelOf) : [] as each, i (i)}
-    {@const { message, from, to, part, fate } = each}
-    {@const { x, y } = point(from, to, part)}
-    {@const label = labelOf(each)}
-    {@const width = 14 + 6.6 * label.length}
+    {const { message, from, to, part, fate } = $derived(each)}
+    {const { x, y } = $derived(point(from, to, part))}
+    {const label = $derived(labelOf(each))}
+    {const width = $derived(14 + 6.6 * label.length)}
     <g class={["message", fate === "lost" ? "alarm" : messageTone(message)]} transform="translate({x} {y})">
       <rect x={-width / 2} y="-10" {width} height="20" rx="10" />
       <text y="4">{label}</text>

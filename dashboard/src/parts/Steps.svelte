@@ -24,12 +24,12 @@
 
 <ol aria-label="Steps">
   {#each steps.slice(first, first + MAX_LISTED) as { text, number }, offset (first + offset)}
-    {@const i = first + offset}
+    {const i = $derived(first + offset)}
     <li {@attach i === step && reveal}>
       <a href={page.link({ step: `${i + 1}` })} aria-current={i === step ? "step" : undefined}>
         <strong>{number ?? i + 1}</strong>
         <time>{time(i)}</time>
-        <span class:mono={number !== undefined}>{text}</span>
+        <span class={{ mono: number !== undefined }}>{text}</span>
       </a>
     </li>
   {/each}

@@ -83,7 +83,7 @@
     <ol aria-label="Nearby events">
       {#each step.nearby as each (each.revision)}
         <li>
-          <button class:later={each.revision > revision} aria-current={each.revision === revision ? "step" : undefined} onclick={() => seek(each.revision)}>
+          <button class={{ later: each.revision > revision }} aria-current={each.revision === revision ? "step" : undefined} onclick={() => seek(each.revision)}>
             <strong>{each.revision}</strong>
             <span>{each.type}</span>
           </button>

@@ -35,29 +35,29 @@
       <text class="index middle" x={x(index) + CELL / 2 - 1} y="12">{index}</text>
     {/each}
     {#each moment.nodes as node, row (node.name)}
-      {@const { name, state, health } = node}
-      {@const isOld = isOutdated(node)}
-      {@const known = state && reached(state, moment)}
-      {@const unknownEnd = isOld ? end : (known?.last ?? 0) + 1}
-      {@const wrong = divergence(node, moment.leader) ?? Infinity}
-      {@const seen = moment.leader?.followers.find((follower) => follower.node === name)}
-      <g transform="translate(0 {20 + rowHeight * row})" class={page.hue(name)} class:stale={health !== "alive"} data-node={name}>
+      {const { name, state, health } = $derived(node)}
+      {const isOld = $derived(isOutdated(node))}
+      {const known = $derived(state && reached(state, moment))}
+      {const unknownEnd = $derived(isOld ? end : (known?.last ?? 0) + 1)}
+      {const wrong = $derived(divergence(node, moment.leader) ?? Infinity)}
+      {const seen = $derived(moment.leader?.followers.find((follower) => follower.node === name))}
+      <g transform="translate(0 {20 + rowHeight * row})" class={[page.hue(name), { stale: health !== "alive" }]} data-node={name}>
         {#if row > 0 && isSmall}<line x2={width} y1="-8" y2="-8" />{/if}
         <circle cx="5" cy={HEIGHT / 2} r="5" />
         <text class="name" x="14" y="19">{name}</text>
         {#if state && unknownEnd > Math.max(begin, state.last + 1)}
-          {@const [from, to] = [x(state.last + 1), x(unknownEnd) - 3]}
+          {const [from, to] = $derived([x(state.last + 1), x(unknownEnd) - 3])}
           <g class="unknown">
             <rect x={from} y="1" width={Math.max(0, to - from)} height={HEIGHT - 2} rx="4" />
             {#if state.last >= begin}<text class="middle" x={(from + to) / 2} y="18">{to - from > 2 * CELL ? "unknown" : "?"}</text>{/if}
           </g>
         {/if}
         {#if state && state.last < begin}
-          {@const exact = state.last ? `← The log ends at index ${state.last}.` : "The log is empty."}
+          {const exact = $derived(state.last ? `← The log ends at index ${state.last}.` : "The log is empty.")}
           <text class="index" x={LEFT + 6} y="18">{unknownEnd > state.last + 1 ? `Unknown after index ${state.last}.` : exact}</text>
         {:else if state && isSmall}
           {#each indexes.filter((index) => index <= state.last) as index (index)}
-            <g class="entry" class:outdated={isOld} class:committed={!isOld && index <= known!.commit} class:conflicting={index >= wrong}>
+            <g class={["entry", { outdated: isOld, committed: !isOld && index <= known!.commit, conflicting: index >= wrong }]}>
               <rect x={x(index)} y="1" width={CELL - 3} height={HEIGHT - 2} rx="4" />
               {#if !isOld && index <= known!.commit}<path d="M{x(index) + 4} {HEIGHT - 3}h{CELL - 11}" />{/if}
               <text class="middle" x={x(index) + CELL / 2 - 1} y="18">{termAt(state, index) ?? "?"}</text>

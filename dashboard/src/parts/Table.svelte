@@ -42,18 +42,18 @@
   });
 </script>
 
-<div class="table" class:stacked={visibleWidth < neededWidth} bind:clientWidth={visibleWidth}>
+<div class={["table", { stacked: visibleWidth < neededWidth }]} bind:clientWidth={visibleWidth}>
   <table aria-label={name} bind:clientWidth={fullWidth}>
     <thead>
       <tr>
-        {#each head as word, i (i)}<th scope="col" class:blank={isBlank[i]}>{word}</th>{/each}
+        {#each head as word, i (i)}<th scope="col" class={{ blank: isBlank[i] }}>{word}</th>{/each}
       </tr>
     </thead>
     <tbody>
       {#each rows ?? [] as row, i (i)}
         <tr>
           {#each row as cell, j (j)}
-            <td class:blank={isBlank[j]} class:unset={(cell ?? "") === ""} data-label={head[j]}>
+            <td class={{ blank: isBlank[j], unset: (cell ?? "") === "" }} data-label={head[j]}>
               {#if typeof cell !== "object"}
                 {cell}
               {:else if cell.act}

@@ -98,11 +98,11 @@
       To inject faults here, start the cluster with <code>trimaran up --chaos</code>.
     {/if}
   </p>
-  <div class="map" class:grid={!hasLinks} class:crowded={names.length > 3}>
+  <div class={["map", { grid: !hasLinks, crowded: names.length > 3 }]}>
     <svg aria-hidden="true">
       {#each pairs as link (target(link))}
-        {@const [[x1, y1], [x2, y2]] = [place(link.node), place(link.to)]}
-        {@const ends = { x1: `${x1}%`, y1: `${y1}%`, x2: `${x2}%`, y2: `${y2}%` }}
+        {const [[x1, y1], [x2, y2]] = $derived([place(link.node), place(link.to)])}
+        {const ends = $derived({ x1: `${x1}%`, y1: `${y1}%`, x2: `${x2}%`, y2: `${y2}%` })}
         <line class={["wire", linkState(link).look, selected && isBetween(selected, link) && "chosen"]} {...ends} />
         {#if canInject}
           <!-- The link's button does the same for the keyboard. -->
@@ -111,12 +111,10 @@
       {/each}
     </svg>
     {#each names as node (node)}
-      {@const { text, tone } = nodeState(node)}
-      {@const leads = leaders.filter((each) => each.node === node && tone === "ok").map(({ word }) => word)}
+      {const { text, tone } = $derived(nodeState(node))}
+      {const leads = $derived(leaders.filter((each) => each.node === node && tone === "ok").map(({ word }) => word))}
       <button
-        class="member {page.hue(node)}"
-        class:leader={tone === "ok" && page.present(page.group).leader?.node === node}
-        class:failed={tone === "alarm"}
+        class={["member", page.hue(node), { leader: tone === "ok" && page.present(page.group).leader?.node === node, failed: tone === "alarm" }]}
         data-node={node}
         disabled={!canInject}
         aria-expanded={canInject ? selected?.node === node && !selected.to : undefined}
@@ -132,11 +130,10 @@
       <p class="empty loading">Waiting for the nodes to report …</p>
     {/each}
     {#each pairs as link (target(link))}
-      {@const { text, look } = linkState(link)}
+      {const { text, look } = $derived(linkState(link))}
       {#if canInject || text}
         <button
-          class="joint {look}"
-          class:labelled={text}
+          class={["joint", look, { labelled: text }]}
           data-link="{link.node} {link.to}"
           disabled={!canInject}
           aria-label="Link {target(link)} {text}"

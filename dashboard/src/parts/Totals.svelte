@@ -7,7 +7,7 @@
   {#each Object.entries(of) as [label, text] (label)}
     <div>
       <dt>{label}</dt>
-      <dd class:faint={text === "unknown"}>{text}</dd>
+      <dd class={{ faint: text === "unknown" }}>{text}</dd>
     </div>
   {/each}
 </dl>

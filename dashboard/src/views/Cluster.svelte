@@ -41,7 +41,7 @@
     {/if}
     <div class="groups">
       {#each groups as group (group)}
-        {@const moment = page.moment(group)}
+        {const moment = $derived(page.moment(group))}
         <div>
           <h3><a href={page.link({ group, n: "" }, "raft")}>{GROUP_NAMES[group]}</a></h3>
           <p class="leadership faint">{leadership(moment)}</p>

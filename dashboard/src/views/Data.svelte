@@ -22,7 +22,7 @@
   <Help topic="data" />
 </div>
 {#if !page.isLive}<p class="callout warn wide">This view shows the current data, not the data at the selected moment.</p>{/if}
-<div class="wide cards" class:split={page.param("open")}>
+<div class={["wide cards", { split: page.param("open") }]}>
   {#if store === "cache"}
     <Entries />
   {:else if store === "events"}
