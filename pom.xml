@@ -56,11 +56,7 @@
   </modules>
 
   <properties>
-    <!-- Everything runs on Java 21, except for the benchmarks, the build rules and the directories java25. -->
-    <maven.compiler.release>21</maven.compiler.release>
-    <without.jdk25>false</without.jdk25>
-    <java25.phase>compile</java25.phase>
-    <java25.test.phase>test-compile</java25.test.phase>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-01T00:00:00Z</project.build.outputTimestamp>
     <!-- By default, only the quick tests run: classes named *Test that have none of the excluded tags.
@@ -76,7 +72,6 @@
     <!-- A regular expression for the sources below dev/trimaran that are public API and appear in the Javadoc.
          The plugin would replace any slash or backslash in it. -->
     <javadoc.sources>none</javadoc.sources>
-    <javadoc.fonts/>
     <netty.version>4.2.22.Final</netty.version>
     <!-- gRPC 1.86 needs a class that is missing in Netty 4.2.15, which applications may still have. -->
     <grpc.version>1.85.1</grpc.version>
@@ -154,7 +149,7 @@
       <dependency>
         <groupId>org.awaitility</groupId>
         <artifactId>awaitility</artifactId>
-        <version>4.3.0</version>
+        <version>4.4.1</version>
       </dependency>
       <!-- Tests: Caffeine's simulator provides traces, and eviction policies for comparison -->
       <dependency>
@@ -166,7 +161,7 @@
       <dependency>
         <groupId>com.typesafe</groupId>
         <artifactId>config</artifactId>
-        <version>1.4.7</version>
+        <version>1.4.10</version>
       </dependency>
       <!-- Tests: required by Caffeine's simulator. This is the version that gRPC depends on. -->
       <dependency>
@@ -178,31 +173,25 @@
       <dependency>
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-lang3</artifactId>
-        <version>3.20.0</version>
+        <version>3.22.0</version>
       </dependency>
       <!-- Tests: required by Caffeine's simulator -->
       <dependency>
         <groupId>it.unimi.dsi</groupId>
         <artifactId>fastutil-core</artifactId>
-        <version>8.5.18</version>
+        <version>8.5.19</version>
       </dependency>
       <!-- Tests: architecture rules that are checked on class files -->
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit-junit5</artifactId>
-        <version>1.5.0</version>
+        <version>1.5.1</version>
       </dependency>
       <!-- Tests: checks that the public API stays compatible with earlier releases -->
       <dependency>
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp</artifactId>
-        <version>0.27.0</version>
-      </dependency>
-      <!-- Reads learners' class files, which the JDK can do only since Java 24 -->
-      <dependency>
-        <groupId>org.ow2.asm</groupId>
-        <artifactId>asm</artifactId>
-        <version>9.11.1</version>
+        <version>1.1.0</version>
       </dependency>
       <!-- Native Lua 5.1 libraries for cache scripts. LuaJava's bridge to Java is not used. The DLLs must have a symbol table. -->
       <dependency>
@@ -285,7 +274,7 @@
       <dependency>
         <groupId>com.h2database</groupId>
         <artifactId>h2</artifactId>
-        <version>2.5.252</version>
+        <version>2.6.260</version>
       </dependency>
       <!-- The near cache. This is the version in Spring Boot 4.1.0. -->
       <dependency>
@@ -349,19 +338,19 @@
       <dependency>
         <groupId>io.lettuce</groupId>
         <artifactId>lettuce-core</artifactId>
-        <version>7.7.0.RELEASE</version>
+        <version>7.9.0.RELEASE</version>
       </dependency>
       <!-- Tests: a Redis client -->
       <dependency>
         <groupId>org.redisson</groupId>
         <artifactId>redisson</artifactId>
-        <version>4.7.0</version>
+        <version>4.9.0</version>
       </dependency>
       <!-- Tests: a Redis client -->
       <dependency>
         <groupId>org.springframework.data</groupId>
         <artifactId>spring-data-redis</artifactId>
-        <version>4.2.0</version>
+        <version>4.2.1</version>
       </dependency>
       <!-- The Spring Boot starter and its tests. This is the oldest supported version of Spring Boot 4. -->
       <dependency>
@@ -435,13 +424,13 @@
       <dependency>
         <groupId>org.springframework.session</groupId>
         <artifactId>spring-session-data-redis</artifactId>
-        <version>4.1.1</version>
+        <version>4.2.0</version>
       </dependency>
       <!-- Tests: locks stored in Redis -->
       <dependency>
         <groupId>org.springframework.integration</groupId>
         <artifactId>spring-integration-redis</artifactId>
-        <version>7.2.0</version>
+        <version>7.2.1</version>
       </dependency>
       <!-- Tests: rate limits stored in Redis -->
       <dependency>
@@ -477,24 +466,24 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.4</version>
+          <version>3.8.1</version>
         </plugin>
         <!-- Generates code from .proto files, and detects the platform without another plugin -->
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <version>3.10.3</version>
+          <version>5.1.14</version>
           <configuration>
-            <protocVersion>${protoc.version}</protocVersion>
-            <binaryMavenPlugins>
+            <protoc>${protoc.version}</protoc>
+            <plugins>
               <!-- Generates the gRPC service stubs -->
-              <binaryMavenPlugin>
+              <plugin kind="binary-maven">
                 <groupId>io.grpc</groupId>
                 <artifactId>protoc-gen-grpc-java</artifactId>
                 <version>${grpc.version}</version>
                 <options>@generated=omit</options>
-              </binaryMavenPlugin>
-            </binaryMavenPlugins>
+              </plugin>
+            </plugins>
           </configuration>
           <executions>
             <execution>
@@ -506,9 +495,55 @@
             </execution>
           </executions>
         </plugin>
+        <!-- Enforces google-java-format. "./build lint" checks the formatting, and spotless:apply fixes it. -->
+        <plugin>
+          <groupId>com.diffplug.spotless</groupId>
+          <artifactId>spotless-maven-plugin</artifactId>
+          <version>3.12.0</version>
+          <configuration>
+            <java>
+              <includes>
+                <include>src/*/java*/**/*.java</include>
+                <include>src/main/module/*.java</include>
+                <include>examples/*/src/**/*.java</include>
+                <include>testing/samples/testcluster/src/**/*.java</include>
+                <include>testing/samples/deployment/src/**/*.java</include>
+              </includes>
+              <googleJavaFormat>
+                <version>2.0.0</version>
+              </googleJavaFormat>
+            </java>
+          </configuration>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
+      <!-- Rejects an older JDK or Maven before anything is compiled -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion>
+                  <version>25</version>
+                  <message>Trimaran needs JDK 25 or newer. Set JAVA_HOME, or run ./build, which finds the JDK.</message>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>3.10</version>
+                  <message>Trimaran needs Maven 3.10 or newer. Install it from https://maven.apache.org.</message>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-clean-plugin</artifactId>
@@ -554,7 +589,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <argLine>${test.jvm.args} -Dtest.quiet=${test.quiet}</argLine>
           <statelessTestsetInfoReporter
@@ -568,7 +603,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <executions>
           <execution>
             <goals>
@@ -595,12 +630,11 @@
           </archive>
         </configuration>
       </plugin>
-      <!-- Replaces ${revision}, which .mvn/maven.config sets, with the version in the POMs that Maven installs. Later
-           versions of the plugin need Maven 3.9. -->
+      <!-- Replaces ${revision}, which .mvn/maven.config sets, with the version in the POMs that Maven installs. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-        <version>1.8.0</version>
+        <version>1.10.2</version>
         <configuration>
           <flattenMode>resolveCiFriendliesOnly</flattenMode>
           <updatePomFile>true</updatePomFile>
@@ -619,7 +653,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-install-plugin</artifactId>
-        <version>3.1.4</version>
+        <version>3.2.0</version>
       </plugin>
     </plugins>
   </build>
@@ -781,7 +815,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
+            <version>3.5.0</version>
             <executions>
               <execution>
                 <goals>
@@ -806,7 +840,8 @@
                 <option>-J-XX:+UseSerialGC</option>
               </additionalJOptions>
               <additionalOptions>
-                <option>-quiet ${javadoc.fonts}</option>
+                <!-- The fonts would add several megabytes to each jar. -->
+                <option>-quiet --no-fonts</option>
                 <!-- The documented classes refer to the others. Javadoc runs in target/reports/apidocs. -->
                 <option>-sourcepath ../../../src/main/java${path.separator}../../generated-sources/protobuf</option>
               </additionalOptions>
@@ -825,16 +860,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <!-- Since JDK 23, Javadoc adds several megabytes of fonts to each jar. Older JDKs reject this option. -->
-    <profile>
-      <id>javadoc-without-fonts</id>
-      <activation>
-        <jdk>[23,)</jdk>
-      </activation>
-      <properties>
-        <javadoc.fonts>--no-fonts</javadoc.fonts>
-      </properties>
     </profile>
     <!-- Writes each module's test class path to a file, from which .ci/tests runs tests without Maven. -->
     <profile>
@@ -861,89 +886,6 @@
                 </configuration>
               </execution>
             </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!-- JDK 21 omits the parts that need Java 25. -->
-    <profile>
-      <id>without-jdk-25</id>
-      <activation>
-        <jdk>[21,25)</jdk>
-      </activation>
-      <properties>
-        <without.jdk25>true</without.jdk25>
-        <java25.phase>none</java25.phase>
-        <java25.test.phase>none</java25.test.phase>
-      </properties>
-    </profile>
-    <!-- If Maven runs on a JDK older than 21, finds a JDK 25 and forks its javac. -->
-    <profile>
-      <id>maven-on-older-jdk</id>
-      <activation>
-        <jdk>(,21)</jdk>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-toolchains-plugin</artifactId>
-            <version>3.3.0</version>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>select-jdk-toolchain</goal>
-                </goals>
-                <configuration>
-                  <version>[25,)</version>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <fork>true</fork>
-              <!-- Each javac exits too soon to benefit from the optimizing JIT compiler. -->
-              <compilerArgs>
-                <arg>-parameters</arg>
-                <arg>-J-XX:TieredStopAtLevel=1</arg>
-                <arg>-J-XX:+UseSerialGC</arg>
-              </compilerArgs>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!-- The formatter requires Maven to run on JDK 25. "./build lint" checks the formatting, and spotless:apply fixes
-         it. -->
-    <profile>
-      <id>format</id>
-      <activation>
-        <jdk>[25,)</jdk>
-      </activation>
-      <build>
-        <plugins>
-          <!-- Enforces google-java-format -->
-          <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-            <version>3.11.0</version>
-            <configuration>
-              <java>
-                <includes>
-                  <include>src/*/java*/**/*.java</include>
-                  <include>src/main/module/*.java</include>
-                  <include>examples/*/src/**/*.java</include>
-                  <include>testing/samples/testcluster/src/**/*.java</include>
-                  <include>testing/samples/deployment/src/**/*.java</include>
-                </includes>
-                <googleJavaFormat>
-                  <version>2.0.0</version>
-                </googleJavaFormat>
-              </java>
-            </configuration>
           </plugin>
         </plugins>
       </build>

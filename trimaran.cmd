@@ -1,7 +1,7 @@
 @echo off
 rem The trimaran command for Windows. It runs an unpacked archive, or what "mvn package" has built in a checkout.
 rem
-rem   TRIMARAN_JAVA_HOME  the JDK to use (default: the first JDK 25 or newer that is found, or else a JDK 21)
+rem   TRIMARAN_JAVA_HOME  the JDK to use (default: the first JDK 25 or newer that is found)
 rem   TRIMARAN_JAVA_OPTS  additional JVM flags, which override the defaults (example: -Xmx2g)
 rem
 rem dev.trimaran.base.hosting.Launcher assembles the same command line for the processes that a subcommand starts.
@@ -17,24 +17,20 @@ if not exist "%t_lib%\*trimaran-cli*.jar" goto fail
 set "t_error='%~1' is not available on Windows; run it on Linux or macOS, or in WSL"
 for %%c in (bench chaos package train) do if "%~1"=="%%c" goto fail
 
-set t_major=0
+set t_jdk=
 if defined TRIMARAN_JAVA_HOME call :consider "%TRIMARAN_JAVA_HOME%"
-if %t_major% GEQ 21 goto run
 if defined JAVA_HOME call :consider "%JAVA_HOME%"
 for %%j in (java.exe) do call :consider "%%~dp$PATH:j.."
 for /d %%d in ("%ProgramFiles%\Java\*" "%ProgramFiles%\Eclipse Adoptium\*" "%ProgramFiles%\Microsoft\jdk*" "%USERPROFILE%\.jdks\*") do call :consider "%%~d"
-set "t_error=no JDK 21 or newer was found; install one, for example from https://adoptium.net, or set TRIMARAN_JAVA_HOME"
-if %t_major% LSS 21 goto fail
+set "t_error=no JDK 25 or newer was found; install one, for example from https://adoptium.net, or set TRIMARAN_JAVA_HOME"
+if not defined t_jdk goto fail
 
-:run
 set t_kind=cli
 set t_collector=serial
 if "%~1"=="learn" set t_kind=learn
 for %%c in (server etcd trace) do if "%~1"=="%%c" set t_kind=server
 if %t_kind%==server set t_collector=g1
 set t_flags="@%t_options%\common.options" "@%t_options%\%t_collector%.options" "@%t_options%\%t_kind%.options"
-if %t_major% GEQ 25 set t_flags=%t_flags% "@%t_options%\common-25.options"
-if %t_major% GEQ 25 if %t_kind%==server set t_flags=%t_flags% "@%t_options%\server-25.options"
 rem The output is UTF-8.
 chcp 65001 >nul 2>&1 <nul
 rem java.exe would convert the arguments to the ANSI code page, and expand * and ?. A variable arrives unchanged.
@@ -42,16 +38,15 @@ set t_arguments=%*
 "%t_jdk%\bin\java.exe" -Dtrimaran.arguments=t_arguments %t_flags% %TRIMARAN_JAVA_OPTS% "-Dtrimaran.command=%~0" "-Dtrimaran.launcher=%~f0" "-Dtrimaran.options=%t_options%" "-Dtrimaran.jars=%t_lib%" -cp "%t_lib%\*" dev.trimaran.%t_kind%.Main %*
 exit /b %errorlevel%
 
-rem Selects a JDK if it is newer than the selected one, unless that is already 25 or newer.
+rem Selects a JDK 25 or newer, unless one is already selected.
 :consider
-if %t_major% GEQ 25 exit /b
+if defined t_jdk exit /b
 if not exist "%~1\bin\java.exe" exit /b
 if not exist "%~1\release" exit /b
 set t_found="0
 for /f "usebackq tokens=1,2 delims==.-" %%a in ("%~1\release") do if "%%a"=="JAVA_VERSION" set t_found=%%b
 set t_found=%t_found:"=%
-if %t_found% LEQ %t_major% exit /b
-set t_major=%t_found%
+if %t_found% LSS 25 exit /b
 set "t_jdk=%~1"
 exit /b
 

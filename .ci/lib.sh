@@ -135,9 +135,6 @@ modules() {
   sed -n 's#.*<module>\(.*\)</module>.*#\1#p' pom.xml
 }
 
-# The oldest JDK that the libraries support. .ci/install installs it.
-jdk21=$PWD/target/programs/jdk-21/lib/jvm
-
 # mirror_repository DIRECTORY: mirrors the user's Maven repository with symbolic links, except for Trimaran's artifacts.
 mirror_repository() {
   local user=$HOME/.m2/repository

@@ -137,42 +137,6 @@
       </resource>
     </resources>
     <plugins>
-      <!-- Two classes shorten the start and the exit on Java 25. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>java-25</id>
-            <phase>${java25.phase}</phase>
-            <goals>
-              <goal>compile</goal>
-            </goals>
-            <configuration>
-              <release>25</release>
-              <compileSourceRoots>
-                <root>${project.basedir}/src/main/java25</root>
-              </compileSourceRoots>
-              <!-- Otherwise the plugin takes its own output for a changed dependency in every build. -->
-              <useIncrementalCompilation>false</useIncrementalCompilation>
-            </configuration>
-          </execution>
-          <execution>
-            <id>java-25-tests</id>
-            <phase>${java25.test.phase}</phase>
-            <goals>
-              <goal>testCompile</goal>
-            </goals>
-            <configuration>
-              <testRelease>25</testRelease>
-              <compileSourceRoots>
-                <root>${project.basedir}/src/test/java25</root>
-              </compileSourceRoots>
-              <useIncrementalCompilation>false</useIncrementalCompilation>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <!-- Writes the class path to a file, for the launcher and the distribution archive. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -47,10 +47,6 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm</artifactId>
-    </dependency>
-    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
@@ -68,28 +64,6 @@
 
   <build>
     <plugins>
-      <!-- The mutation tests use the JDK's class file API. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>java-25</id>
-            <phase>${java25.test.phase}</phase>
-            <goals>
-              <goal>testCompile</goal>
-            </goals>
-            <configuration>
-              <testRelease>25</testRelease>
-              <compileSourceRoots>
-                <root>${project.basedir}/src/test/java25</root>
-              </compileSourceRoots>
-              <!-- Otherwise the plugin takes its own output for a changed dependency in every build. -->
-              <useIncrementalCompilation>false</useIncrementalCompilation>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <!-- The manual, the interfaces and the production code that the lessons link to, which `learn init` copies
            into a project. Never include a file that contains a solution. -->
       <plugin>

@@ -190,26 +190,6 @@
           </execution>
         </executions>
       </plugin>
-      <!-- One test program calls the kernel through the foreign function API. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>java-25</id>
-            <phase>${java25.test.phase}</phase>
-            <goals>
-              <goal>testCompile</goal>
-            </goals>
-            <configuration>
-              <testRelease>25</testRelease>
-              <compileSourceRoots>
-                <root>${project.basedir}/src/test/java25</root>
-              </compileSourceRoots>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
 

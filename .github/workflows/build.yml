@@ -26,6 +26,12 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - name: Install Maven 3.10
+        shell: bash
+        run: |
+          cd "$RUNNER_TEMP"
+          mvn --batch-mode dependency:unpack -Dartifact=org.apache.maven:apache-maven:3.10.3:tar.gz:bin -DoutputDirectory=.
+          echo "$RUNNER_TEMP/apache-maven-3.10.3/bin" >>"$GITHUB_PATH"
       - run: mvn verify
         env:
           MAVEN_ARGS: --batch-mode --no-transfer-progress

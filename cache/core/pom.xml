@@ -42,11 +42,10 @@
         </dependency>
       </dependencies>
     </profile>
-    <!-- HitRatioTest needs Caffeine's simulator, a download of 96 MB for Java 25. Only the scripts in .ci compile it. -->
+    <!-- HitRatioTest needs Caffeine's simulator, a download of 96 MB. Only the scripts in .ci compile it. -->
     <profile>
       <id>hit-ratios</id>
       <activation>
-        <jdk>[25,)</jdk>
         <property>
           <name>classpaths</name>
         </property>
@@ -95,7 +94,7 @@
                 <configuration>
                   <compileSourceRoots>
                     <root>${project.basedir}/src/test/java</root>
-                    <root>${project.basedir}/src/test/java25</root>
+                    <root>${project.basedir}/src/test/java-simulator</root>
                   </compileSourceRoots>
                 </configuration>
               </execution>

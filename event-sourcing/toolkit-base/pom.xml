@@ -28,45 +28,6 @@
     </dependency>
   </dependencies>
 
-  <build>
-    <plugins>
-      <!-- On Java 25, the multi-release jar replaces two classes with versions that use ScopedValue. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>java-25</id>
-            <phase>${java25.phase}</phase>
-            <goals>
-              <goal>compile</goal>
-            </goals>
-            <configuration>
-              <release>25</release>
-              <compileSourceRoots>
-                <root>${project.basedir}/src/main/java25</root>
-              </compileSourceRoots>
-              <!-- Otherwise the plugin takes its own output for a changed dependency in every build. -->
-              <useIncrementalCompilation>false</useIncrementalCompilation>
-              <multiReleaseOutput>true</multiReleaseOutput>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <manifestEntries>
-              <Multi-Release>true</Multi-Release>
-            </manifestEntries>
-          </archive>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
-
   <profiles>
     <profile>
       <id>tests</id>

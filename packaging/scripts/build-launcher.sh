@@ -115,7 +115,7 @@ build() {
   collect
   printf '%s\n' "$jdk_version" >"$new/jdk"
   . "$root/packaging/scripts/train.sh"
-  [ "$major" -lt 25 ] || train_briefly || true # Everything also runs without the AOT caches.
+  train_briefly || true # Everything also runs without the AOT caches.
   printf '%s\n' "$generation" >"$out/current.$$"
   mv -f "$out/current.$$" "$out/current"
   tidy

@@ -1,15 +1,12 @@
-# Sourced by ./build and ./trimaran. find_jdk prints the home of a JDK 25 or newer, or else of a JDK 21. It reads the
-# JDK's `release` file and starts no JVM, so it costs a few milliseconds. Only a shim on the PATH has to
-# be run.
+# Sourced by ./build and ./trimaran. find_jdk prints the home of a JDK 25 or newer. It reads the JDK's
+# `release` file and starts no JVM, so it costs a few milliseconds. Only a shim on the PATH has to be run.
 #
 # TRIMARAN_JDK_ROOTS, a colon-separated list of directories that hold JDKs, replaces the usual
 # places of the operating system.
 
 # The program that must exist in the bin directory. A runtime-only installation has no compiler.
 jdk_program=javac
-# The preferred and the oldest acceptable version.
-preferred_jdk=25
-min_jdk=21
+min_jdk=25
 
 # read_version HOME: sets $jdk_version to the JDK's full version, and $major to its first number.
 read_version() {
@@ -27,11 +24,8 @@ read_version() {
   return 1
 }
 
-# Succeeds for a preferred JDK, and records the first of the other acceptable JDKs in $fallback.
-is_preferred() {
-  read_version "$1" && [ "$major" -ge $min_jdk ] || return 1
-  fallback=${fallback:-$1}
-  [ "$major" -ge $preferred_jdk ]
+is_supported() {
+  read_version "$1" && [ "$major" -ge $min_jdk ]
 }
 
 jdk_roots() {
@@ -63,13 +57,12 @@ shim_home() {
 find_jdk() {
   # An archive may include its own runtime.
   for home in "${TRIMARAN_JAVA_HOME:-}" "${packaged:+$root/runtime}"; do
-    if [ -n "$home" ] && read_version "$home" && [ "$major" -ge $min_jdk ]; then
+    if [ -n "$home" ] && is_supported "$home"; then
       printf '%s\n' "$home"
       return 0
     fi
   done
-  fallback=
-  if [ -n "${JAVA_HOME:-}" ] && is_preferred "$JAVA_HOME"; then
+  if [ -n "${JAVA_HOME:-}" ] && is_supported "$JAVA_HOME"; then
     printf '%s\n' "$JAVA_HOME"
     return 0
   fi
@@ -78,7 +71,7 @@ find_jdk() {
     on_path=$(readlink -f "$on_path" 2>/dev/null || printf '%s' "$on_path")
     home=${on_path%"/bin/$jdk_program"}
     [ -f "$home/release" ] || home=$(shim_home) || home=
-    if [ -n "$home" ] && is_preferred "$home"; then
+    if [ -n "$home" ] && is_supported "$home"; then
       printf '%s\n' "$home"
       return 0
     fi
@@ -88,17 +81,13 @@ find_jdk() {
   for jdk_root in $(jdk_roots); do
     IFS=$saved_ifs
     for home in "$jdk_root"/* "$jdk_root"/*/Contents/Home; do
-      if is_preferred "$home"; then
+      if is_supported "$home"; then
         printf '%s\n' "$home"
         return 0
       fi
     done
   done
   IFS=$saved_ifs
-  if [ -n "$fallback" ]; then
-    printf '%s\n' "$fallback"
-    return 0
-  fi
   echo "trimaran: no JDK $min_jdk or newer was found: install one, for example from https://adoptium.net, or" \
     "export TRIMARAN_JAVA_HOME=/path/to/jdk" >&2
   return 1
@@ -115,8 +104,7 @@ allow_accents() {
 
 need_maven() {
   command -v mvn >/dev/null || {
-    echo "trimaran: Maven was not found: install it (Debian: apt install maven, macOS: brew" \
-      "install maven, others: https://maven.apache.org)" >&2
+    echo "trimaran: Maven was not found: install Maven 3.10 or newer from https://maven.apache.org" >&2
     return 1
   }
 }

@@ -7,7 +7,7 @@ modules=$modules,jdk.httpserver,jdk.jcmd,jdk.jfr,jdk.management,jdk.net,jdk.unsu
 package_usage() {
   cat <<'END'
 Usage: trimaran package [--runtime | --image] [--no-aot] [DIRECTORY]
-Creates a distribution archive, which needs only Java 21 or newer, and its SHA-256 checksum.
+Creates a distribution archive, which needs only Java 25 or newer, and its SHA-256 checksum.
       [DIRECTORY]   Output directory (default: target).
       --runtime     Include a Java runtime for this machine's operating system and architecture.
                     That runtime is used unless TRIMARAN_JAVA_HOME is set.
@@ -37,10 +37,6 @@ package() {
     esac
   done
   [ "$form" != image ] || [ "$(uname -s)" = Linux ] || fail "an image can be built only on Linux, because it includes this machine's C library"
-  if [ "${major:-25}" -lt 25 ]; then
-    echo "trimaran: without JDK 25, the archive has neither AOT caches nor benchmarks" >&2
-    aot=
-  fi
   target=${target:-$root/target}
   mkdir -p "$target" || exit 1
   version=$(sed -n 's#.*/trimaran-cli-\(.*\)\.jar$#\1#p' "$out/$generation/jars")

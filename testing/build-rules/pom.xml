@@ -13,9 +13,6 @@
 
   <properties>
     <module.name>dev.trimaran.rules</module.name>
-    <maven.compiler.release>25</maven.compiler.release>
-    <maven.main.skip>${without.jdk25}</maven.main.skip>
-    <maven.test.skip>${without.jdk25}</maven.test.skip>
   </properties>
 
   <dependencies>

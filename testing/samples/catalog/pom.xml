@@ -10,7 +10,7 @@
   <properties>
     <spring-boot.version>4.1.0</spring-boot.version>
     <trimaran.version>${revision}</trimaran.version>
-    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>

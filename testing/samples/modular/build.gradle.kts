@@ -17,7 +17,7 @@ dependencies {
     implementation("dev.trimaran:trimaran-raft-node")
     implementation("dev.trimaran:trimaran-testcluster")
     testImplementation("org.junit.jupiter:junit-jupiter:6.1.3")
-    testImplementation("org.redisson:redisson:4.7.0")
+    testImplementation("org.redisson:redisson:4.9.0")
     testRuntimeOnly("org.junit.platform:junit-platform-launcher")
 }
 

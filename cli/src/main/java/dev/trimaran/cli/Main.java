@@ -14,7 +14,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Properties;
-import java.util.function.IntConsumer;
 
 /** Entry point of the {@code trimaran} command. */
 public final class Main {
@@ -35,30 +34,9 @@ public final class Main {
       System.exit(exit);
     }
     if (args.length > 0 && args[0].equals("up")) {
-      exitImmediately(exit);
+      ImmediateExit.exit(exit);
     }
     Runtime.getRuntime().halt(exit);
-  }
-
-  /** Exits without the JVM's delay, if this build and this JVM support that. */
-  private static void exitImmediately(int code) {
-    try {
-      Class<?> exit = Class.forName("dev.trimaran.cli.ImmediateExit");
-      ((IntConsumer) exit.getDeclaredConstructor().newInstance()).accept(code);
-    } catch (ReflectiveOperationException | UnsupportedClassVersionError ignored) {
-      // The caller halts the JVM instead.
-    }
-  }
-
-  /** Before Java 22, and again since Java 25, there is a console only in a terminal. */
-  private static boolean isTerminal() {
-    try {
-      return System.console() != null
-          && (Runtime.version().feature() < 22
-              || (boolean) java.io.Console.class.getMethod("isTerminal").invoke(System.console()));
-    } catch (ReflectiveOperationException e) {
-      return false;
-    }
   }
 
   /** Runs one command line on the standard streams of this process and returns its exit code. */
@@ -67,7 +45,7 @@ public final class Main {
     System.setProperty("picocli.disable.closures", "true");
     PrintStream out = openUtf8Stream(FileDescriptor.out);
     PrintStream err = openUtf8Stream(FileDescriptor.err);
-    boolean terminal = isTerminal();
+    boolean terminal = System.console() != null && System.console().isTerminal();
     Locale.setDefault(Locale.ROOT); // Output and file names must not depend on the user's locale.
     if (System.getenv("TRIMARAN_DEBUG") == null) {
       // Suppress the verbose logging of failed connections by libraries.

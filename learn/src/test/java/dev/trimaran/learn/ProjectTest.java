@@ -10,6 +10,9 @@ import dev.trimaran.learn.project.Compilation;
 import dev.trimaran.learn.project.Project;
 import dev.trimaran.learn.week.Course;
 import java.io.IOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.classfile.constantpool.PoolEntry;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +29,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.objectweb.asm.ClassReader;
 
 /** A learner's project is self-contained, has no solutions, and keeps the learner's work. */
 @Tag("slow")
@@ -125,11 +127,8 @@ class ProjectTest {
           continue;
         }
         byte[] bytes = jar.getInputStream(entry).readAllBytes();
-        var type = new ClassReader(bytes);
-        for (int item = 1; item < type.getItemCount(); item++) {
-          int offset = type.getItem(item);
-          boolean isClass = offset > 0 && type.readByte(offset - 1) == 7;
-          String used = isClass ? type.readUTF8(offset, new char[type.getMaxStringLength()]) : "";
+        for (PoolEntry constant : ClassFile.of().parse(bytes).constantPool()) {
+          String used = constant instanceof ClassEntry type ? type.asInternalName() : "";
           if (used.startsWith("dev/")) {
             assertThat(jar.getEntry(used + ".class"))
                 .as("%s, which %s uses", used, entry)

@@ -30,8 +30,7 @@ import java.util.Objects;
  *
  * <p>The client, the toolkit and embedded members work in a shaded jar, even if its files in {@code
  * META-INF/services} are not merged. Do not use {@code minimizeJar}, because gRPC loads classes by
- * name. Without {@code Multi-Release: true} in the manifest, the toolkit behaves as if it were
- * built without JDK 25.
+ * name.
  *
  * <p>Close the client and any event log before your classes are reloaded, as in a plugin host.
  * Closing releases the classes of keys, values and events. The Spring Boot starter does this when

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
-@Tag("jdk")
 class ClassUnloadingTest {
   public record Setting(String value) {}
 

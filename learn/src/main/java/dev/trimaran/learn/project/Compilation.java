@@ -61,7 +61,7 @@ public final class Compilation {
   public static void requireCompiler() {
     if (ModuleLayer.boot().findModule("jdk.compiler").isEmpty()) {
       throw new LearnException(
-          "this Java runtime has no compiler\n  next: set TRIMARAN_JAVA_HOME to a JDK 21 or newer");
+          "this Java runtime has no compiler\n  next: set TRIMARAN_JAVA_HOME to a JDK 25 or newer");
     }
   }
 

@@ -22,7 +22,6 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.jspecify.annotations.Nullable;
-import org.objectweb.asm.ClassVisitor;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -41,7 +40,6 @@ final class Libraries {
           Decider.class,
           Shrinker.class,
           Checker.class,
-          ClassVisitor.class,
           LoggerFactory.class,
           Nullable.class);
 

@@ -53,7 +53,7 @@ class FailedSyncIT {
   }
 
   private static Program program() {
-    return TestProgram.trimaran("dev.trimaran.server.fault.FailingSyncs");
+    return TestProgram.trimaran(FailingSyncs.class.getName());
   }
 
   private static PutRequest put(String key) {

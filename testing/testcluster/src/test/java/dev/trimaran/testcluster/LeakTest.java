@@ -86,7 +86,6 @@ class LeakTest {
         .filter(thread -> thread.getContextClassLoader() instanceof ServerLoader)
         .map(Thread::getName)
         .filter(name -> !name.startsWith("ForkJoinPool.commonPool"))
-        .filter(name -> !name.equals("CompletableFutureDelayScheduler")) // Its name on Java 21.
         .toList();
   }
 

@@ -43,10 +43,6 @@ public interface DistributedCache<K, V> extends KeyValueCache<K, V> {
    * key was changed or removed during the load, if the lease has expired, or if the cache is full
    * or has become unavailable.
    *
-   * <p>Before Java 24, a virtual thread that blocks inside {@code synchronized} code also blocks
-   * its carrier thread. Cache loaders can run on virtual threads, so use a {@code ReentrantLock} in
-   * their code if it must wait while it holds a lock.
-   *
    * @throws IllegalStateException if the loader requests its own key, directly or through other
    *     loaders
    */

@@ -36,7 +36,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests retries against a server that replies as scripted. */
-@Tag("jdk")
 class CachesTest {
   private static final String HANG_UP = "hang up";
 

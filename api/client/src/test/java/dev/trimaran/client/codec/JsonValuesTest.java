@@ -37,7 +37,6 @@ import tools.jackson.databind.annotation.JsonDeserialize;
 
 /** A value survives a round trip or is rejected, and different keys have different encodings. */
 @SuppressWarnings("NullAway")
-@Tag("jdk")
 class JsonValuesTest {
   public static class Fee {
     public String code = "base";

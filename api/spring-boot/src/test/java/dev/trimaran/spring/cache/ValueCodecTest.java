@@ -17,11 +17,9 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Ordinary return values are cached without implementing anything. */
-@Tag("jdk")
 class ValueCodecTest {
 
   private record Author(String name, int born) {}

@@ -26,12 +26,10 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
 
 /** The comparison that the writer omits is the oracle. */
-@Tag("jdk")
 class FidelityTest {
   private final GraphCodec distributed = new GraphCodec(new StaticListableBeanFactory());
   private final List<GraphCodec> codecs = List.of(distributed, distributed.local());

@@ -37,12 +37,10 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-@Tag("jdk")
 class RestorerTest {
   private final GraphCodec codec = new GraphCodec(new StaticListableBeanFactory());
 

@@ -21,7 +21,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * While a script loops forever, other clients get replies and can kill it. Its partial writes are
  * never persisted.
  */
-@Tag("jdk")
 final class BusyScriptTest {
 
   private static final String ENDLESS = "while true do end";

@@ -22,7 +22,6 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.args.FunctionRestorePolicy;
 
 /** Tests the effects of scripts on the log, on snapshots and on other clients. */
-@Tag("jdk")
 final class ScriptEffectsTest {
 
   private static final String LIBRARY =

@@ -17,7 +17,6 @@ import redis.clients.jedis.args.ClientPauseMode;
 
 /** Tests the memory limit of scripts and the other restrictions on running them. */
 @Tag("slow")
-@Tag("jdk")
 final class ScriptLimitsTest {
 
   /** Holds 2.5 MB of the limit of 4 MiB, partly in many small objects, which slow the collector. */

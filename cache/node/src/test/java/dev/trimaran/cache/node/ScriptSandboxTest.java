@@ -21,7 +21,6 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
 
 /** Tests the isolation and resource limits of scripts. The cache must stay available. */
-@Tag("jdk")
 final class ScriptSandboxTest {
 
   private static RunningCache cache;

@@ -56,7 +56,6 @@ class EmbeddedLifeTest {
 
   /** Before Java 24, this can deadlock if the server shares gRPC's timer. */
   @Test
-  @Tag("jdk")
   @Tag("slow")
   void servesManyVirtualThreads() throws Exception {
     try (var log = EmbeddedEvents.start(directory)) {

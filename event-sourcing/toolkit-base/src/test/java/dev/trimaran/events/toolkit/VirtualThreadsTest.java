@@ -17,13 +17,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Blocked calls release their carrier threads. On Java 21, a call that holds a monitor would not.
- */
-@Tag("jdk")
+/** Blocked calls release their carrier threads. */
 class VirtualThreadsTest {
 
   /** More than the 256 carrier threads that the JDK creates at most. */

@@ -2,7 +2,6 @@ package dev.trimaran.base.hosting;
 
 import dev.trimaran.base.file.Platform;
 import java.io.File;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,10 +42,6 @@ public final class Launcher {
       command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
       for (String name : List.of("common", kind.equals("server") ? "g1" : "serial", kind)) {
         command.add("@" + Path.of(options, name + ".options"));
-        Path newer = Path.of(options, name + "-25.options");
-        if (Runtime.version().feature() >= 25 && Files.exists(newer)) {
-          command.add("@" + newer);
-        }
       }
       WORD.matcher(Objects.requireNonNullElse(System.getenv("TRIMARAN_JAVA_OPTS"), ""))
           .results()

@@ -94,23 +94,8 @@ final class IoQueueThread implements Runnable {
     lock.unlock();
   }
 
-  /**
-   * Keeps virtual threads out of the lock's queue. Readers close files while they hold a monitor,
-   * which pins them on Java 21. Pinned threads could occupy every carrier while they wait behind a
-   * virtual thread that needs one.
-   */
-  private void lockForSubmit() {
-    if (!Thread.currentThread().isVirtual()) {
-      lock.lock();
-      return;
-    }
-    while (!lock.tryLock()) {
-      Thread.yield();
-    }
-  }
-
   void submit(Operation operation) {
-    lockForSubmit();
+    lock.lock();
     boolean accepted = !closed;
     try {
       if (accepted) {

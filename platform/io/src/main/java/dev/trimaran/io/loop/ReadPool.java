@@ -40,12 +40,6 @@ public final class ReadPool {
                   Runtime.getRuntime().availableProcessors())
               / 2);
 
-  /**
-   * Before Java 24, a virtual thread that holds a monitor must not wait for another thread. Java 21
-   * needs no handoff, because it adds a carrier during a file operation.
-   */
-  private static final boolean HANDS_OFF = Runtime.version().feature() >= 24;
-
   static {
     THREADS.allowCoreThreadTimeOut(true);
   }
@@ -66,7 +60,7 @@ public final class ReadPool {
    * few slow reads would otherwise stop all virtual threads of the process.
    */
   public static <T> T call(Read<T> read) throws IOException {
-    if (!HANDS_OFF || !Thread.currentThread().isVirtual()) {
+    if (!Thread.currentThread().isVirtual()) {
       return read.run();
     }
     if (!READING_CARRIERS.tryAcquire()) {

@@ -22,17 +22,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Each test starts with more blocked reads of virtual threads than may run at the same time. Before
- * Java 24, there is no such limit, and each read must run on its virtual thread.
- */
+/** Each test starts with more blocked reads of virtual threads than may run at the same time. */
 final class ReadPoolTest {
 
   private static final int POOL_THREADS = 16;
   private static final int CARRIERS = Runtime.getRuntime().availableProcessors();
-  private static final boolean HANDS_OFF = Runtime.version().feature() >= 24;
-  private static final int VIRTUAL_READERS = HANDS_OFF ? CARRIERS / 2 : POOL_THREADS + CARRIERS;
-  private static final int PLATFORM_READERS = HANDS_OFF ? POOL_THREADS : 0;
 
   private final CompletableFuture<Boolean> resumed = new CompletableFuture<>();
   private final Set<Thread> reading = ConcurrentHashMap.newKeySet();
@@ -52,7 +46,7 @@ final class ReadPoolTest {
       blocked.add(
           start(() -> ReadPool.call(() -> reading.add(Thread.currentThread()) && resumed.join())));
     }
-    Await.until("all reads", () -> reading.size() >= VIRTUAL_READERS + PLATFORM_READERS);
+    Await.until("all reads", () -> reading.size() >= POOL_THREADS + CARRIERS / 2);
   }
 
   @AfterEach
@@ -65,8 +59,8 @@ final class ReadPoolTest {
 
   @Test
   void readsOccupyAtMostHalfOfTheCarriersAndABoundedNumberOfOtherThreads() {
-    assertThat(reading).filteredOn(Thread::isVirtual).hasSize(VIRTUAL_READERS);
-    assertThat(reading).filteredOn(thread -> !thread.isVirtual()).hasSize(PLATFORM_READERS);
+    assertThat(reading).filteredOn(Thread::isVirtual).hasSize(CARRIERS / 2);
+    assertThat(reading).filteredOn(thread -> !thread.isVirtual()).hasSize(POOL_THREADS);
   }
 
   @Test
@@ -76,14 +70,12 @@ final class ReadPoolTest {
       DiskFile file = disk.open("file", Disk.IoQueue.BULK);
       FutureTask<Integer> read = start(() -> file.read(1, ByteBuffer.allocate(8)));
       FutureTask<Boolean> exists = start(() -> disk.exists("file"));
-      if (HANDS_OFF) {
-        assertThat(read).isNotDone();
-        assertThat(exists).isNotDone();
-        resumed.complete(true);
-      }
+      assertThat(read).isNotDone();
+      assertThat(exists).isNotDone();
 
-      assertThat(read).succeedsWithin(Await.TIMEOUT).isEqualTo(2);
-      assertThat(exists).succeedsWithin(Await.TIMEOUT).isEqualTo(true);
+      resumed.complete(true);
+      assertThat(read.get()).isEqualTo(2);
+      assertThat(exists.get()).isTrue();
     }
   }
 

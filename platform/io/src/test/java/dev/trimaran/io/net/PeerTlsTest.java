@@ -41,7 +41,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Mutual TLS on the peer port. Node A has the smaller ID, so it dials. */
 @Tag("slow")
-@Tag("jdk")
 class PeerTlsTest {
 
   private static final NodeId A = new NodeId(1);

@@ -29,7 +29,7 @@ public final class Main {
   private Main() {}
 
   public static void main(String[] args) throws IOException {
-    System.out.println(Cache.class.getModule() + " on Java " + Runtime.version().feature());
+    System.out.println(Cache.class.getModule());
     TicketCluster.main(args);
     try (var cache = Cache.start(CacheSettings.ofStrings().withPort(0))) {
       System.out.println("embedded script " + script(cache.address().orElseThrow().getPort()));

@@ -16,8 +16,6 @@ enum Suite {
   VARIANTS,
   /** Mutation tests. */
   MUTANTS,
-  /** The tests of code that differs between JDKs, which are repeated on JDK 21. */
-  JDK,
   /** The tests that are repeated with other seeds. */
   SEEDED,
   /** The tests that are repeated at a larger size. */
@@ -35,7 +33,7 @@ enum Suite {
     return switch (this) {
       case QUICK -> everyCommit && !slow;
       case SLOW -> everyCommit && slow;
-      case OLDER_RELEASES, VARIANTS, MUTANTS, JDK, SEEDED, SOAK -> tags.contains(tag());
+      case OLDER_RELEASES, VARIANTS, MUTANTS, SEEDED, SOAK -> tags.contains(tag());
     };
   }
 }

@@ -2,14 +2,14 @@ package dev.trimaran.cache.node.lua;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 
 /** A block of memory outside the Java heap. The static methods access any native address. */
 record NativeMemory(long address) implements AutoCloseable {
 
-  private static final MethodHandle READ = Foreign.bytesReader();
-  private static final MethodHandle WRITE = Foreign.bytesWriter();
-  private static final MethodHandle READ_LONG = Foreign.longReader();
+  private static final MemorySegment ALL = MemorySegment.NULL.reinterpret(Long.MAX_VALUE);
   private static final MethodHandle ALLOCATE = standard("calloc", "pp>p");
   private static final MethodHandle FREE = standard("free", "p>");
 
@@ -44,27 +44,15 @@ record NativeMemory(long address) implements AutoCloseable {
   }
 
   static void read(long address, byte[] into, int offset, int length) {
-    try {
-      READ.invokeExact(address, (Object) into, offset, length);
-    } catch (Throwable e) {
-      throw Foreign.failed(e);
-    }
+    MemorySegment.copy(ALL, ValueLayout.JAVA_BYTE, address, into, offset, length);
   }
 
   static void write(byte[] from, int offset, int length, long address) {
-    try {
-      WRITE.invokeExact((Object) from, offset, address, length);
-    } catch (Throwable e) {
-      throw Foreign.failed(e);
-    }
+    MemorySegment.copy(from, offset, ALL, ValueLayout.JAVA_BYTE, address, length);
   }
 
   static long readLong(long address) {
-    try {
-      return (long) READ_LONG.invokeExact(address);
-    } catch (Throwable e) {
-      throw Foreign.failed(e);
-    }
+    return ALL.get(ValueLayout.JAVA_LONG, address);
   }
 
   @Override

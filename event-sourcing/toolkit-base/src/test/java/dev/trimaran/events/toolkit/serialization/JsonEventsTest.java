@@ -13,11 +13,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests JSON round trips of records, and the upcasting of older versions. */
-@Tag("jdk")
 class JsonEventsTest {
 
   sealed interface Order {

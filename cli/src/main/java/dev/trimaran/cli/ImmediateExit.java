@@ -3,17 +3,17 @@ package dev.trimaran.cli;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.ValueLayout;
-import java.util.function.IntConsumer;
 
 /**
  * Calls the C library's {@code _exit}, and returns only if that is impossible. The JVM's own exit
  * waits 300 ms for threads in native code, and the JDK has such a thread for each child process.
  */
-final class ImmediateExit implements IntConsumer {
+final class ImmediateExit {
 
-  @Override
+  private ImmediateExit() {}
+
   @SuppressWarnings("restricted")
-  public void accept(int code) {
+  static void exit(int code) {
     try {
       if (ImmediateExit.class.getModule().isNativeAccessEnabled()) {
         Linker linker = Linker.nativeLinker();

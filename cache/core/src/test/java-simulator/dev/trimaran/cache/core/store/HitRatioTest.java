@@ -153,10 +153,7 @@ class HitRatioTest {
     }
   }
 
-  /**
-   * The policies of Caffeine's simulator, with its defaults. The simulator needs Java 25, so this
-   * class is nested, where test discovery on Java 21 does not load it.
-   */
+  /** The policies of Caffeine's simulator, with its defaults. */
   private static final class ReferencePolicies {
 
     private ReferencePolicies() {}
