@@ -125,8 +125,16 @@ public final class Agreement implements AutoCloseable {
     boolean canBeRejected =
         splitCheck().applies()
             || settings.stream().anyMatch(each -> each.rule() != SharedSetting.Rule.ADVISORY);
+    if (canBeRejected) {
+      awaitAcceptance(members, onWait);
+    }
+    servingSinceMs = System.currentTimeMillis();
+    Thread.ofPlatform().daemon().name("agreement").start(this::watch);
+  }
+
+  private void awaitAcceptance(Membership members, Consumer<String> onWait) throws IOException {
     int graceRounds = GRACE_ROUNDS;
-    while (canBeRejected) {
+    while (true) {
       Round round = ask();
       String reason = reasonToWait(round.verdict());
       if (reason.isEmpty() && (!round.isOpposed() || graceRounds-- <= 0)) {
@@ -140,8 +148,6 @@ public final class Agreement implements AutoCloseable {
         throw new IOException("the node was stopped while it compared its settings");
       }
     }
-    servingSinceMs = System.currentTimeMillis();
-    Thread.ofPlatform().daemon().name("agreement").start(this::watch);
   }
 
   private String reasonToWait(Verdict verdict) throws IOException {

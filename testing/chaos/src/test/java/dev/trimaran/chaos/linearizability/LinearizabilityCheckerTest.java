@@ -104,9 +104,10 @@ class LinearizabilityCheckerTest {
       int client = random.nextInt(clients);
       if (commands[client] == null) {
         String key = "k" + random.nextInt(keys);
-        commands[client] =
+        Command command =
             random.nextInt(2) == 0 ? new Command.Get(key) : new Command.Put(key, "v" + i);
-        under[client] = recorder.invoke(client, commands[client]);
+        commands[client] = command;
+        under[client] = recorder.invoke(client, command);
       } else if (answers[client] == null) {
         answers[client] =
             switch (commands[client]) {
