@@ -2,7 +2,7 @@
 import lib from "@eventstore/db-client";
 
 const client = lib.EventStoreDBClient.connectionString(
-  `esdb://admin:changeit@127.0.0.1:${process.argv[2]}?tls=true&tlsCAFile=cert.pem`
+  `esdb://admin:changeit@localhost:${process.argv[2]}?tls=true&tlsCAFile=cert.pem`
 );
 let count = 0;
 let last = "";

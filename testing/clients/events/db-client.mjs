@@ -4,7 +4,7 @@ import { refused, scenario } from "./scenario.mjs";
 
 const connect = (user) =>
   lib.EventStoreDBClient.connectionString(
-    `esdb://${user}@127.0.0.1:${process.argv[2]}?tls=true&tlsCAFile=cert.pem`
+    `esdb://${user}@localhost:${process.argv[2]}?tls=true&tlsCAFile=cert.pem`
   );
 const client = connect("admin:changeit");
 await refused(connect("admin:guessed"), lib);

@@ -6,7 +6,7 @@ import { refused, scenario } from "./scenario.mjs";
 
 const connect = (user) =>
   lib.KurrentDBClient.connectionString(
-    `kurrentdb://${user}@127.0.0.1:${process.argv[2]}?tls=true&tlsCAFile=cert.pem`
+    `kurrentdb://${user}@localhost:${process.argv[2]}?tls=true&tlsCAFile=cert.pem`
   );
 const client = connect("admin:changeit");
 await refused(connect("admin:guessed"), lib);
