@@ -518,11 +518,11 @@
       </plugins>
     </pluginManagement>
     <plugins>
-      <!-- Rejects an older JDK or Maven before anything is compiled -->
+      <!-- Rejects an older JDK or Maven before anything is compiled. Later versions cannot run on Maven 3.8. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.8.0</version>
+        <version>3.7.0</version>
         <inherited>false</inherited>
         <executions>
           <execution>
@@ -733,7 +733,6 @@
                   <includeScope>compile</includeScope>
                   <excludeArtifactIds>protobuf-java</excludeArtifactIds>
                   <outputProperty>other.libraries</outputProperty>
-                  <silent>true</silent>
                 </configuration>
               </execution>
             </executions>
