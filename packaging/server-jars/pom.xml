@@ -120,6 +120,7 @@
               <includeScope>provided</includeScope>
               <stripVersion>true</stripVersion>
               <overWriteReleases>true</overWriteReleases>
+              <silent>true</silent>
               <outputDirectory>${project.build.outputDirectory}/META-INF/trimaran/lib</outputDirectory>
             </configuration>
           </execution>
