@@ -120,7 +120,8 @@ project_version() {
 }
 
 # The releases and their commits, oldest first.
-releases=(0.1.0=94553e1 0.2.0=6d71989 0.3.0=528c051 0.4.0=0bab055d9 0.5.0=89e8945ed 0.6.0=2b22e380f 0.7.0=f93007ce0)
+releases=(0.1.0=94553e1 0.2.0=6d71989 0.3.0=528c051 0.4.0=0bab055d9 0.5.0=89e8945ed 0.6.0=2b22e380f 0.7.0=f93007ce0
+  0.8.0=c0412c9b7)
 last_release=${releases[${#releases[@]} - 1]%=*}
 
 # Prints JVM flags that make a short run cheaper. With the default sizes, loading and compiling classes triggers full
