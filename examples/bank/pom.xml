@@ -15,7 +15,7 @@
     <dependency>
       <groupId>dev.trimaran</groupId>
       <artifactId>trimaran-event-sourcing-embedded</artifactId>
-      <version>0.8.0</version>
+      <version>0.9.0</version>
     </dependency>
     <!-- Stores the read model when the events are in the embedded log -->
     <dependency>

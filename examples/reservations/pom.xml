@@ -14,7 +14,7 @@
     <dependency>
       <groupId>dev.trimaran</groupId>
       <artifactId>trimaran-raft-typed</artifactId>
-      <version>0.8.0</version>
+      <version>0.9.0</version>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

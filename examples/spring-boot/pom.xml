@@ -7,7 +7,7 @@
 
   <properties>
     <spring-boot.version>4.2.1</spring-boot.version>
-    <trimaran.version>0.8.0</trimaran.version>
+    <trimaran.version>0.9.0</trimaran.version>
     <maven.compiler.release>25</maven.compiler.release>
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>

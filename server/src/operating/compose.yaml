@@ -8,7 +8,7 @@
 name: trimaran
 
 x-node: &node
-  image: ${TRIMARAN_IMAGE:-trimaran:0.8.0}
+  image: ${TRIMARAN_IMAGE:-trimaran:0.9.0}
   restart: unless-stopped
   mem_limit: 1536m
   # Before it exits, a node transfers leadership, hands over its keys and saves the cache.

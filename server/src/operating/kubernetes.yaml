@@ -78,7 +78,7 @@ spec:
                     app.kubernetes.io/name: trimaran
       containers:
         - name: trimaran
-          image: trimaran:0.8.0
+          image: trimaran:0.9.0
           env:
             - name: TRIMARAN_NAME
               valueFrom:
