@@ -204,8 +204,51 @@ class CacheBehaviorTest {
         }
         """;
     String grown = first.replace("int size;", "int size; boolean locked;");
+    List<String> versions = List.of(first, first, grown, grown.replace("Long", "String"), first);
+    assertThat(missesOf(versions, directory)).containsExactly(true, false, true, true, true);
+  }
+
+  @Test
+  void noChangeOfAClassGivesAHitWithAnotherValue(@TempDir Path directory) throws Exception {
+    String first =
+        """
+        import java.util.*;
+        public class Service {
+          enum State { OPEN, PAID }
+          sealed interface Payment {}
+          record Card() implements Payment {}
+          static class Line { long cents; double weight; List<Integer> sizes; String note; }
+          public record Order(Map<String, Line> lines, State state, List<Payment> payments) {}
+          @org.springframework.cache.annotation.Cacheable(cacheNames = "orders", key = "1")
+          public Order get(Runnable onMiss) {
+            onMiss.run();
+            return new Order(Map.of("a", new Line()), State.PAID, List.of(new Card()));
+          }
+        }
+        """;
+    List<String> versions = new ArrayList<>(List.of(first));
+    for (String change :
+        List.of(
+            "cents/total",
+            "String note;/",
+            "double/int",
+            "long/java.time.Instant",
+            "List<Integer>/Set<Integer>",
+            "List<Integer>/List<Long>",
+            "PAID/SETTLED",
+            "Card/Cash")) {
+      String[] texts = change.split("/", -1);
+      versions.addAll(List.of(first.replace(texts[0], texts[1]), first));
+    }
+    assertThat(missesOf(versions, directory)).containsOnly(true);
+    assertThat(missesOf(List.of(first.replace("OPEN, PAID", "PAID, OPEN")), directory))
+        .containsExactly(false);
+  }
+
+  /** Starts each version of a service in turn, and returns whether its call was a miss. */
+  private List<Boolean> missesOf(List<String> versions, Path directory) throws Exception {
     List<Boolean> misses = new ArrayList<>();
-    for (String source : List.of(first, first, grown, grown.replace("Long", "String"), first)) {
+    for (String source : versions) {
       try (URLClassLoader loader = GeneratedService.compile(directory, source)) {
         Class<?> service = loader.loadClass("Service");
         var isMiss = new AtomicBoolean();
@@ -218,6 +261,6 @@ class CacheBehaviorTest {
         misses.add(isMiss.get());
       }
     }
-    assertThat(misses).containsExactly(true, false, true, true, true);
+    return misses;
   }
 }

@@ -102,14 +102,14 @@ final class GeneratedService {
           """,
           """
           public static final class $ {
-            private final A a; private final transient B b;
+            private final A a; private final B b;
             private $(Random r) { a = Av; b = Bv; }
             public String getA() { return "masked"; }
           }
           static $ new$(Random r) { return new $(r); }
           """,
           """
-          public static class $ implements java.io.Serializable { A a; transient int t; }
+          public static class $ implements java.io.Serializable { A a; int t; }
           static class $Sub extends $ { B b; }
           static $ new$(Random r) {
             $Sub sub = new $Sub(); sub.b = Bv;

@@ -22,6 +22,7 @@ final class UnusualClasses {
       Replaced | Replaced.of(name(r)) | OPTIONAL
       HeldSingleton | HeldSingleton.Holder.ONE | OPTIONAL
       Reattached | new Reattached() | OPTIONAL
+      Secretive | new Secretive(r) | OPTIONAL
       ImmutableSet<DayOfWeek> | ImmutableSet.of(day(r), day(r), DayOfWeek.SUNDAY) | OPTIONAL
       ImmutableMultiset<DayOfWeek> | ImmutableMultiset.of(day(r), day(r), DayOfWeek.SUNDAY) | OPTIONAL
       ImmutableMap<DayOfWeek, Long> | ImmutableMap.of(day(r), 1L, DayOfWeek.SUNDAY, 2L) | OPTIONAL
@@ -162,6 +163,10 @@ final class UnusualClasses {
         private void readObject(ObjectInputStream in) throws Exception {
           in.defaultReadObject(); process = ProcessHandle.current().pid();
         }
+      }
+      public static class Secretive {
+        transient String token; transient int uses;
+        Secretive(Random r) { token = pick(r, null, name(r)); uses = r.nextInt(2); }
       }
       public static class Validated extends Grant {
         Validated(Random r) { super(r); }

@@ -28,10 +28,13 @@ final class JsonCopies {
     this.graphs = graphs;
   }
 
-  /** Returns null if JSON cannot represent this value, or would be much larger than its graph. */
+  /**
+   * Returns null if JSON cannot represent this value, would be much larger than its graph, or could
+   * expose a transient field through a getter.
+   */
   byte @Nullable [] of(Type type, Object value, GraphCodec.Encoded graph) {
     long maxBytes = MAX_GROWTH * graph.bytes().length + ALLOWANCE_BYTES;
-    if (graph.hasCycle() || graph.treeBytes() > maxBytes) {
+    if (graph.hasCycle() || graph.refillsTransients() || graph.treeBytes() > maxBytes) {
       return null;
     }
     Encoding encoding = encodings.computeIfAbsent(type, JsonCopies::encodingOf).orElse(null);

@@ -118,6 +118,7 @@ final class ClassCode {
         sum.calls.add(name);
         sum.reads.addAll(method.reads);
         sum.writes.addAll(method.writes);
+        sum.fills.addAll(method.fills);
         sum.hashes |= method.hashes;
         sum.usesStatics |= method.usesStatics;
         pending.addAll(method.calls);

@@ -6,7 +6,6 @@ import dev.trimaran.base.reflect.Comparison.Verdict;
 import java.lang.reflect.Field;
 import java.net.URL;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +40,12 @@ class CopyRules implements Comparison.Rules {
 
   /** Accepts the differences that the {@link Restorer} causes, unless they lose data. */
   static final class Restored extends CopyRules {
+    private final boolean isLocal;
+
+    Restored(boolean isLocal) {
+      this.isLocal = isLocal;
+    }
+
     @Override
     public boolean ignores(Object owner, Field field) {
       // Serialization methods may fill a field, such as a cached view, that was still empty.
@@ -54,6 +59,9 @@ class CopyRules implements Comparison.Rules {
     @Override
     Verdict judgeLoaded(Object written, Object read) {
       Class<?> type = written.getClass();
+      if (!isLocal && type == read.getClass()) {
+        TransientFields.of(type).refill(written, read);
+      }
       boolean isSame =
           type == read.getClass()
               && Hooks.of(type).rebuild()
@@ -65,15 +73,9 @@ class CopyRules implements Comparison.Rules {
     }
 
     private boolean isLost(Field field, Object written, Object read) {
-      return isEmpty(field, read) && !isEmpty(field, written) && !ignores(written, field);
-    }
-
-    private static boolean isEmpty(Field field, Object owner) {
-      Object value = ClassFields.get(field, owner);
-      if (value != null && Tables.isContainer(value.getClass())) {
-        return !LazyAssociations.isUnloaded(value) && Tables.sizeOf(value) == 0;
-      }
-      return Objects.equals(ObjectForm.emptyValue(field), value);
+      return TransientFields.isEmpty(field, read)
+          && !TransientFields.isEmpty(field, written)
+          && !ignores(written, field);
     }
   }
 

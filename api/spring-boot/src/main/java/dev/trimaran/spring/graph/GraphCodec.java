@@ -14,18 +14,23 @@ import org.springframework.beans.factory.BeanFactory;
 /** Encodes any objects by their fields. This class is thread-safe. */
 public final class GraphCodec implements Codec<Object> {
   private static final CopyRules EXACT = new CopyRules();
-  private static final CopyRules RESTORED = new CopyRules.Restored();
 
   /**
    * The bytes of a value, and the form of its graph.
    *
    * @param treeBytes the size that the bytes would have if every shared object were repeated
    * @param isImmutable whether no part of a copy can be changed
+   * @param refillsTransients whether a copy can recompute a transient field that the bytes omit
    * @param copy the copy that was compared with the value, or null if no comparison was needed
    */
   @SuppressWarnings("ArrayRecordComponent") // The record is never compared.
   public record Encoded(
-      byte[] bytes, boolean hasCycle, long treeBytes, boolean isImmutable, @Nullable Object copy) {}
+      byte[] bytes,
+      boolean hasCycle,
+      long treeBytes,
+      boolean isImmutable,
+      boolean refillsTransients,
+      @Nullable Object copy) {}
 
   private final Forms forms;
 
@@ -91,7 +96,7 @@ public final class GraphCodec implements Codec<Object> {
         return out.result(null);
       }
       copy = read(ByteBuffer.wrap(out.bytes.copy()));
-      difference = Comparison.between(value, copy, RESTORED);
+      difference = Comparison.between(value, copy, new CopyRules.Restored(forms.isLocal));
     } catch (UncacheableException e) {
       throw e.inside(Comparison.rootName(value));
     } catch (StackOverflowError | InternalError e) { // Field.get wraps a stack overflow.

@@ -3,6 +3,7 @@ package dev.trimaran.spring.graph;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimaran.base.codec.Encoder;
+import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -47,6 +48,7 @@ final class GraphWriter {
   private long savedBytes;
 
   private boolean hasCycle;
+  private boolean refillsTransients;
   private int depth;
 
   /** Whether to stop at an object for which Java serialization is preferable. */
@@ -119,6 +121,7 @@ final class GraphWriter {
     Form form = choice.form();
     fidelity = fidelity.worse(choice.fidelity()).worse(form.fidelity(value));
     isImmutable &= choice.isImmutable();
+    refillsTransients |= form instanceof ObjectForm object && object.refillsTransients;
     Integer number = forms.isLocal ? Integer.valueOf(choice.number()) : formNumbers.get(form);
     if (number == null) {
       formNumbers.put(form, formNumbers.size());
@@ -156,6 +159,12 @@ final class GraphWriter {
     return bytes.size() + savedBytes;
   }
 
+  /** Writes the empty value of a field. Only a comparison can show that a hit is still right. */
+  void withhold(Field field) {
+    fidelity = fidelity.worse(Fidelity.UNCERTAIN);
+    write(ObjectForm.emptyValue(field), "");
+  }
+
   /** Makes the writer complete the graph, because Java serialization would fail. */
   void ruleOutSerialization() {
     mayDecline = false;
@@ -176,6 +185,7 @@ final class GraphWriter {
   }
 
   GraphCodec.Encoded result(@Nullable Object copy) {
-    return new GraphCodec.Encoded(bytes.copy(), hasCycle, treeBytes(), isImmutable, copy);
+    return new GraphCodec.Encoded(
+        bytes.copy(), hasCycle, treeBytes(), isImmutable, refillsTransients, copy);
   }
 }

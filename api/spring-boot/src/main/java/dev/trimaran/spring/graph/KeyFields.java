@@ -128,6 +128,12 @@ public final class KeyFields {
     parts.add(object.type.getName());
     for (int i = 0; i < object.values.length; i++) {
       if (!object.isCleared(i)) {
+        if (TransientFields.isWithheld(object.fields.get(i))) {
+          throw UncacheableException.of(
+              object.type,
+              "whose equals needs the transient field '%s', which is not sent to the cluster"
+                  .formatted(object.fields.get(i).getName()));
+        }
         parts.add(nameOf(object, i));
         parts.add(object.values[i]);
       }

@@ -85,6 +85,12 @@ final class KeyObject {
   }
 
   private void reduce() {
+    // A transient field cannot be part of the text, so it must not replace a field that can.
+    for (int i = 0; i < values.length; i++) {
+      if (TransientFields.isWithheld(fields.get(i))) {
+        trySet(i, cleared(i));
+      }
+    }
     // A lazy field is tried last, because it is often the normal form of the field it derives from.
     List<Integer> lazy = new ArrayList<>();
     for (int i = 0; i < values.length; i++) {

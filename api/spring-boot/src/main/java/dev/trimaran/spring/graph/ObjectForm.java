@@ -39,8 +39,9 @@ import org.springframework.stereotype.Component;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * An object of the application or of a library, as the values of all its fields, including
- * transient ones. An object that is one of the {@link Singletons} is written as its name.
+ * An object of the application or of a library, as the values of its fields. Only a local entry has
+ * the {@link TransientFields}. An object that is one of the {@link Singletons} is written as its
+ * name.
  */
 final class ObjectForm implements Form {
   private static final PerClass<ObjectInstantiator<?>> ALLOCATORS =
@@ -83,6 +84,8 @@ final class ObjectForm implements Form {
           double.class,
           0d);
 
+  final boolean refillsTransients;
+
   private final Class<?> type;
   private final boolean isRecord;
   private final List<Field> fields;
@@ -120,6 +123,7 @@ final class ObjectForm implements Form {
             .map(field -> field.getGenericType().getTypeName() + " " + field.getName())
             .collect(Collectors.joining(",", type.getGenericSuperclass() + ":", ""));
     shape = HexFormat.fromHexDigitsToLong(Digests.sha256Hex(description.getBytes(UTF_8)), 0, 16);
+    refillsTransients = TransientFields.of(type).mayBeRefilled;
     singletons = Singletons.of(type);
     restorer = new Restorer(type, hasElements);
     if (hasElements) {
@@ -210,7 +214,14 @@ final class ObjectForm implements Form {
 
   private void writeFields(Object value, GraphWriter out) {
     for (int i = 0; i < fields.size(); i++) {
-      out.write(ClassFields.get(fields.get(i), value), steps.get(i));
+      Field field = fields.get(i);
+      if (!out.forms.isLocal
+          && TransientFields.isWithheld(field)
+          && TransientFields.holdsData(field, value)) {
+        out.withhold(field);
+      } else {
+        out.write(ClassFields.get(field, value), steps.get(i));
+      }
     }
   }
 

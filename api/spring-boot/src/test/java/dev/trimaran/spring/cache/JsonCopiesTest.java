@@ -58,7 +58,7 @@ class JsonCopiesTest {
     return values(Box.class, settings);
   }
 
-  private static ClusterValues values(Class<?> type, Map<String, String> settings) {
+  static ClusterValues values(Class<?> type, Map<String, String> settings) {
     var beans = new DefaultListableBeanFactory();
     CacheProperties properties =
         new Binder(new MapConfigurationPropertySource(settings))
