@@ -52,7 +52,7 @@ class PublicApiTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"})
+  @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0"})
   void thePublicApiIsCompatibleWithEachRelease(String release) throws IOException {
     Path jar = RELEASED.resolve(release).resolve("api.jar");
     try (ZipFile zip = new ZipFile(jar.toFile())) {
@@ -77,7 +77,7 @@ class PublicApiTest {
 
   /** The starter rejects unknown properties, so losing one stops applications from starting. */
   @ParameterizedTest
-  @ValueSource(strings = {"0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"})
+  @ValueSource(strings = {"0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0"})
   void theStartersPropertiesKeepTheirNamesTypesAndDefaults(String release) throws IOException {
     Path released = RELEASED.resolve(release).resolve("starter-properties.txt");
     assertThat(properties).containsAll(Files.readAllLines(released));

@@ -18,7 +18,7 @@ class RelocationsTest {
   private static final Path ROOT = SourceTree.root();
 
   @ParameterizedTest
-  @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"})
+  @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0"})
   void releasedArtifactNamesResolve(String release) throws Exception {
     List<String> version = select(ROOT.resolve("pom.xml"), "/project/version");
     List<String> modules = new ArrayList<>();
