@@ -17,7 +17,7 @@ import tools.jackson.databind.module.SimpleModule;
 
 /** Golden files from earlier releases must still pass, and still detect real changes. */
 @ParameterizedClass
-@ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"})
+@ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0"})
 @Tag("slow")
 class ReleasedGoldenFilesTest {
 
