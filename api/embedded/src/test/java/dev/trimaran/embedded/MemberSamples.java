@@ -8,6 +8,7 @@ import dev.trimaran.events.toolkit.log.AppendResult;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.testsupport.Await;
+import dev.trimaran.testsupport.ImmutableInvoice;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URI;
@@ -107,6 +108,12 @@ final class MemberSamples {
 
   record Labels(SortedSet<String> names, SortedMap<Integer, String> ranks) {}
 
+  record Load(List<Integer> weights) {
+    public int getTotal() {
+      return weights.stream().mapToInt(Integer::intValue).sum();
+    }
+  }
+
   /** A map with one entry. */
   record Sample<K, V>(String name, Function<Trimaran, DistributedMap<K, V>> open, K key, V value) {
     void write(Trimaran client) {
@@ -196,6 +203,12 @@ final class MemberSamples {
               Labels.class,
               new Labels(new TreeSet<>(Set.of("b", "a")), new TreeMap<>(Map.of(10, "x", 9, "y")))));
 
+  /** Only the reads of these entries are tested, because a later release may reject the writes. */
+  static final List<Sample<?, ?>> SINCE_0_8 =
+      List.of(
+          keyAndValue(Load.class, new Load(List.of(2, 3))),
+          keyAndValue(ImmutableInvoice.class, new ImmutableInvoice("R1", 171, List.of("tea"))));
+
   private MemberSamples() {}
 
   /**
@@ -213,6 +226,7 @@ final class MemberSamples {
     Trimaran client = member.client();
     SINCE_0_4.forEach(sample -> sample.write(client));
     SINCE_0_5.forEach(sample -> sample.write(client));
+    SINCE_0_8.forEach(sample -> sample.write(client));
     client.counter("parcels").addAndGet(3);
     var store = EventStore.over(client.events(), JsonEvents.of(Shipped.class));
     var written =

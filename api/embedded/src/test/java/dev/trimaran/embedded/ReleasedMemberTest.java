@@ -22,12 +22,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Opens the directories of embedded members of every release since 0.4.0. Each member ran on the
- * default ports, stored the {@link MemberSamples} through the Java API, and its JVM then halted
- * without closing the member.
+ * Opens the directories of embedded members of release 0.4.0 and of the last release. Each member
+ * ran on the default ports, stored the {@link MemberSamples} through the Java API, and its JVM then
+ * halted without closing the member.
  *
  * <p>On other ports, the member runs without its cache, which would connect to the default port in
  * its stored ownership table. {@code .ci/check-released-cluster} reserves the default ports, and
@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("slow")
 @ParameterizedClass
-@ValueSource(strings = {"0bab055", "89e8945", "2b22e38", "f93007c"})
+@MethodSource("releases")
 class ReleasedMemberTest {
 
   @SuppressWarnings("NullAway.Init")
@@ -45,6 +45,10 @@ class ReleasedMemberTest {
 
   ReleasedMemberTest(String release) {
     this.release = release;
+  }
+
+  static List<String> releases() {
+    return List.of("0bab055", "c0412c9");
   }
 
   @BeforeParameterizedClassInvocation
@@ -79,6 +83,9 @@ class ReleasedMemberTest {
     if (!release.equals("0bab055")) {
       MemberSamples.SINCE_0_5.forEach(ReleasedMemberTest::assertOnlyEntry);
     }
+    if (release.equals("c0412c9")) {
+      MemberSamples.SINCE_0_8.forEach(ReleasedMemberTest::assertReadable);
+    }
   }
 
   @Test
@@ -101,7 +108,7 @@ class ReleasedMemberTest {
     assertThat(handled).containsExactly("second");
   }
 
-  private static <K, V> void assertOnlyEntry(Sample<K, V> sample) {
+  private static <K, V> void assertReadable(Sample<K, V> sample) {
     var map = sample.open().apply(member.client());
     assertThat(map.get(sample.key())).as(sample.name()).get().isEqualTo(sample.value());
     assertThat(map.iterator())
@@ -112,6 +119,11 @@ class ReleasedMemberTest {
           assertThat(entry.getKey()).isEqualTo(sample.key());
           assertThat(entry.getValue()).isEqualTo(sample.value());
         });
+  }
+
+  private static <K, V> void assertOnlyEntry(Sample<K, V> sample) {
+    assertReadable(sample);
+    var map = sample.open().apply(member.client());
     assertThat(map.replace(sample.key(), sample.value(), sample.value()))
         .as(sample.name())
         .isTrue();

@@ -42,7 +42,7 @@ class ReleasedCacheTest {
 
   private static final Path RELEASE_0_4 = Path.of("src/test/resources/released/0bab055/cache.txt");
 
-  /** Releases 0.6.0 and 0.7.0 wrote identical files. */
+  /** Releases 0.6.0 to 0.8.0 wrote identical files. */
   private static final Path RELEASE_0_5 = Path.of("src/test/resources/released/89e8945/cache.txt");
 
   private static final Pattern UNPRINTABLE = Pattern.compile("[^ -~]|\\\\");
@@ -64,7 +64,7 @@ class ReleasedCacheTest {
   }
 
   @Test
-  void readsAllEntriesOfReleases05To07() throws IOException {
+  void readsAllEntriesOfReleases05To08() throws IOException {
     load(RELEASE_0_5);
     application(CLUSTER)
         .run(context -> {
@@ -81,7 +81,7 @@ class ReleasedCacheTest {
   }
 
   @Test
-  void writesTheSameBytesAsReleases05To07() throws IOException {
+  void writesTheSameBytesAsReleases05To08() throws IOException {
     assertThat(write(CLUSTER, allEntries()))
         .containsExactlyElementsOf(Files.readAllLines(RELEASE_0_5));
   }
