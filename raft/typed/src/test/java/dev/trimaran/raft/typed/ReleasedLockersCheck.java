@@ -1,5 +1,6 @@
 package dev.trimaran.raft.typed;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,9 +17,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Opens three nodes of release 0.7.0, whose JVM halted without closing them. Their snapshots have
- * the rentals of lockers a to c, and their logs have the rentals of d to f. The timers of b and f
- * have fired, those of c and e are overdue, and those of a and d are due in 2126.
+ * Opens three nodes of release 0.7.0 or later, whose JVM halted without closing them. Their
+ * snapshots have the rentals of lockers a to c, and their logs have the rentals of d to f. The
+ * timers of b and f have fired, those of c and e are overdue, and those of a and d are due in 2126.
  *
  * <p>The nodes connect to the addresses in their stored member list. This is therefore not a test
  * but a program of {@code .ci/check-released-cluster}, which reserves the fixed ports.
@@ -67,16 +68,20 @@ final class ReleasedLockersCheck {
   private static final Rent ANN = new Rent("a", "ann", CENTURY.toSeconds());
   private static final Rent DI = new Rent("d", "dï", CENTURY.toSeconds());
 
+  /** The time at which the rental of locker a ends, for the commit of each release. */
+  private static final Map<String, String> END_OF_A =
+      Map.of("f93007c", "2126-12-11T22:13:13.741Z", "c0412c9", "2126-12-15T13:52:11.895Z");
+
   private ReleasedLockersCheck() {}
 
-  /** Takes an empty directory for the nodes' data. */
+  /** Takes the release's commit, and an empty directory for the nodes' data. */
   public static void main(String[] arguments) throws IOException {
-    Path directory = Path.of(arguments[0]);
-    Archives.unpackReleased("f93007c-lockers", directory);
+    Path directory = Path.of(arguments[1]);
+    Archives.unpackReleased(arguments[0] + "-lockers", directory);
     try (var first = start(1, directory);
         var second = start(2, directory);
         var third = start(3, directory)) {
-      checkTimers(third);
+      checkTimers(third, Instant.parse(requireNonNull(END_OF_A.get(arguments[0]))));
       checkCommandIds(third);
       for (var node : List.of(first, second, third)) {
         assertThat(history(node))
@@ -97,12 +102,10 @@ final class ReleasedLockersCheck {
     }
   }
 
-  private static void checkTimers(TypedNode<Lockers, Command, Integer> node) {
+  private static void checkTimers(TypedNode<Lockers, Command, Integer> node, Instant endOfA) {
     Await.until("the overdue timers have fired", () -> history(node).size() >= 10);
     Map<String, Instant> ends = node.query(lockers -> Map.copyOf(lockers.ends));
-    assertThat(ends)
-        .containsOnlyKeys("a", "d")
-        .containsEntry("a", Instant.parse("2126-12-11T22:13:13.741Z"));
+    assertThat(ends).containsOnlyKeys("a", "d").containsEntry("a", endOfA);
   }
 
   private static void checkCommandIds(TypedNode<Lockers, Command, Integer> node) {

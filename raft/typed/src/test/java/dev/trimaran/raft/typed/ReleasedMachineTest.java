@@ -87,7 +87,9 @@ class ReleasedMachineTest {
     "2b22e38, shelves",
     "2b22e38, closed",
     "f93007c, shelves",
-    "f93007c, closed"
+    "f93007c, closed",
+    "c0412c9, shelves",
+    "c0412c9, closed"
   })
   void recoversTheStateAndAcceptsNewCommands(String release, String name, @TempDir Path directory)
       throws Exception {
@@ -108,7 +110,9 @@ class ReleasedMachineTest {
     "2b22e38, shifts",
     "2b22e38, shifts-closed",
     "f93007c, shifts",
-    "f93007c, shifts-closed"
+    "f93007c, shifts-closed",
+    "c0412c9, shifts",
+    "c0412c9, shifts-closed"
   })
   void anEnumMapStaysSorted(String release, String name, @TempDir Path directory) throws Exception {
     Archives.unpackReleased(release, directory);
