@@ -19,7 +19,12 @@ final class ReleasedDatabase {
 
   /** Restores a release's dump into a new PostgreSQL database, and returns its JDBC URL. */
   static String restore(String release) throws Exception {
-    Path dump = Path.of("src/test/resources/released", release, "postgres.sql.gz");
+    return restore(release, "postgres");
+  }
+
+  /** Like {@link #restore(String)}, for the dump {@code NAME.sql.gz}. */
+  static String restore(String release, String name) throws Exception {
+    Path dump = Path.of("src/test/resources/released", release, name + ".sql.gz");
     String url = LogFixture.postgres().newDatabase();
     try (var sql = new GZIPInputStream(Files.newInputStream(dump));
         var connection = DriverManager.getConnection(url);

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * An application finishes a deployment that it began with release 0.7.0. The database has version 4
+ * An application finishes a deployment that it began with release 0.8.0. The database has version 5
  * of the log's functions, and the following data:
  *
  * <ul>
@@ -99,9 +99,14 @@ class ReleasedDeploymentIT {
   private PostgresEventLog log;
   private EventStore store;
 
+  /** Returns the commit of the release that wrote the database. */
+  String release() {
+    return "c0412c9";
+  }
+
   @BeforeEach
   void restore() throws Exception {
-    database = fixture.pool(ReleasedDatabase.restore("f93007c"));
+    database = fixture.pool(ReleasedDatabase.restore(release()));
     log = PostgresEventLog.builder(database).createSchema(false).open();
     store = fixture.closing(EventStore.over(log, EVENTS));
   }

@@ -27,9 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Opens an embedded event store of release 0.7.0, whose JVM halted without closing the store. Its
- * checkpoint names three runs, and a scavenge has rewritten its full log files. It has these
- * streams:
+ * Opens an embedded event store of release 0.7.0 or later, whose JVM halted without closing the
+ * store. Its checkpoint names three runs, and a scavenge has rewritten its full log files. It has
+ * these streams:
  *
  * <ul>
  *   <li>12,000 carts, of which every third has the tags of a customer and of the cart. Every tenth
@@ -52,7 +52,17 @@ class ReleasedTableTest {
 
   @Test
   void answersReadsAndConditionsAsTheReleaseDid(@TempDir Path directory) throws IOException {
-    Archives.unpackReleased("f93007c/table", directory);
+    check("c0412c9", directory);
+  }
+
+  @Test
+  @Tag("older-releases")
+  void answersReadsAndConditionsAsRelease070Did(@TempDir Path directory) throws IOException {
+    check("f93007c", directory);
+  }
+
+  private static void check(String release, Path directory) throws IOException {
+    Archives.unpackReleased(release + "/table", directory);
     try (var log = EmbeddedEvents.start(directory.resolve("table"))) {
       checkStreams(log);
       checkQueries(log);

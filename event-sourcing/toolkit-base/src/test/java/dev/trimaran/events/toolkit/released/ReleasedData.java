@@ -25,6 +25,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.zip.GZIPInputStream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -157,6 +158,9 @@ final class ReleasedData {
   }
 
   private static List<String> read(String release, String name) throws IOException {
-    return Files.readAllLines(Path.of("src/test/resources/released", release, name));
+    try (var file = Files.newInputStream(Path.of("src/test/resources/released", release, name));
+        var in = name.endsWith(".gz") ? new GZIPInputStream(file) : file) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
+    }
   }
 }

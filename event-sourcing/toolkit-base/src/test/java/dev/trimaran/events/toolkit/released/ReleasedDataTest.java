@@ -32,9 +32,10 @@ import org.junit.jupiter.params.provider.FieldSource;
 /** Data that earlier releases have stored remains usable after an upgrade. */
 class ReleasedDataTest {
 
-  /** The commits of releases 0.1.0 to 0.7.0. */
+  /** The commits of releases 0.1.0 to 0.8.0. */
   static final List<String> RELEASES =
-      List.of("94553e1", "6d71989", "528c051", "0bab055", "89e8945", "2b22e38", "f93007c");
+      List.of(
+          "94553e1", "6d71989", "528c051", "0bab055", "89e8945", "2b22e38", "f93007c", "c0412c9");
 
   private static final BigDecimal SUM = new BigDecimal("6.023456789012345678");
 

@@ -57,9 +57,10 @@ class ReleasedPostgresIT {
   private static final String RELEASE_0_5 = "89e8945";
   private static final String RELEASE_0_6 = "2b22e38";
   private static final String RELEASE_0_7 = "f93007c";
+  private static final String RELEASE_0_8 = "c0412c9";
 
   /** The first and the last release with stuck workers. The long checks cover the others. */
-  static final List<String> RELEASES = List.of(RELEASE_0_4, RELEASE_0_7);
+  static final List<String> RELEASES = List.of(RELEASE_0_4, RELEASE_0_8);
 
   private static final Instant AFTER_ALL_DEADLINES = Instant.parse("2300-01-01T00:00:00Z");
 
@@ -328,7 +329,7 @@ class ReleasedPostgresIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {RELEASE_0_5, RELEASE_0_6})
+  @ValueSource(strings = {RELEASE_0_5, RELEASE_0_6, RELEASE_0_7})
   @Tag("older-releases")
   void theStuckWorkersOfTheOtherReleasesContinue(String release) throws Exception {
     aHandlerRetriesAndSkipsItsStuckStreams(release);
