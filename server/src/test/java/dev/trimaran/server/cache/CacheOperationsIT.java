@@ -171,6 +171,8 @@ class CacheOperationsIT {
 
   @ParameterizedTest
   @CsvSource({
+    "0.7.0, 1",
+    "0.7.0, 256",
     "0.6.0, 1",
     "0.6.0, 256",
     "0.5.0, 1",

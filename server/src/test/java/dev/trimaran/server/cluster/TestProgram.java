@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class TestProgram {
 
   /** A test that starts a release older than this version needs the tag {@code older-releases}. */
-  public static final String LAST_RELEASE = "0.7.0";
+  public static final String LAST_RELEASE = "0.8.0";
 
   private static final String DEFAULT_HEAP = "1g";
   private static final String MASTER_KEY = "TRIMARAN_EVENTS_MASTER_KEY";

@@ -51,6 +51,12 @@ class MixedReleaseIT {
 
   @Test
   @Tag("older-releases")
+  void upgradesFromAndRollsBackToTheSeventhRelease() throws Exception {
+    run("0.7.0", Set.of(Role.values()));
+  }
+
+  @Test
+  @Tag("older-releases")
   void upgradesFromAndRollsBackToTheSixthRelease() throws Exception {
     run("0.6.0", Set.of(Role.values()));
   }
