@@ -1,6 +1,7 @@
 /** Replicated state machines with typed commands and results. */
 open module dev.trimaran.raft.typed {
   requires transitive dev.trimaran.raft.node;
+  requires com.fasterxml.jackson.annotation;
   requires dev.trimaran.io;
   requires dev.trimaran.simulation;
   requires org.slf4j;

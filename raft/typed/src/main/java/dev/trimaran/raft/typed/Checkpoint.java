@@ -1,5 +1,6 @@
 package dev.trimaran.raft.typed;
 
+import dev.trimaran.raft.typed.encoding.ValueCodec;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -40,6 +41,10 @@ final class Checkpoint extends OutputStream {
 
   long size() {
     return size;
+  }
+
+  boolean isCurrent() {
+    return size > 0 && chunks.getFirst()[0] == ValueCodec.VERSION;
   }
 
   boolean isMarked() {

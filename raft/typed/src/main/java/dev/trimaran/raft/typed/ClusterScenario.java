@@ -215,9 +215,10 @@ final class ClusterScenario<M extends TypedMachine<C, R>, C, R> {
     }
     World world = simulation.world(id);
     var upgraded = CompletableFuture.completedFuture(true);
+    var codecs = CompletableFuture.completedFuture(type);
     var clock =
         new ClusterClock(world, raft, NodeLimits.DEFAULT, node.replica::timeMs, () -> clocks(id));
-    node.proposer = new Proposer<>(type, raft, clock, KEEP_ALL, () -> upgraded);
+    node.proposer = new Proposer<>(type, raft, clock, KEEP_ALL, () -> upgraded, () -> codecs);
     if (type.isTimed()) {
       TimerLoop.start(world.loops(), node.replica, node.proposer);
     }

@@ -1,6 +1,7 @@
 package dev.trimaran.raft.typed;
 
 import dev.trimaran.base.codec.Encoder;
+import dev.trimaran.raft.typed.encoding.ComparableSize;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.time.Duration;
@@ -45,7 +46,7 @@ final class KnownIds {
           : Outcome.Rejected.OTHER_COMMAND;
     }
     while (!ids.isEmpty() && mayDiscard(ids.firstEntry().getValue(), id.limits(), nowMs)) {
-      bytes -= ENTRY_BYTES + ids.pollFirstEntry().getValue().outcome().length;
+      bytes -= ENTRY_BYTES + ComparableSize.of(ids.pollFirstEntry().getValue().outcome());
     }
     return bytes < id.limits().maxBytes() ? null : Outcome.Rejected.TOO_MANY_IDS;
   }
@@ -61,7 +62,7 @@ final class KnownIds {
 
   private void put(UUID digest, Known known) {
     ids.put(digest, known);
-    bytes += ENTRY_BYTES + known.outcome().length;
+    bytes += ENTRY_BYTES + ComparableSize.of(known.outcome());
   }
 
   void write(Encoder out) {

@@ -3,6 +3,7 @@ package dev.trimaran.raft.typed;
 import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.codec.Decoder;
 import dev.trimaran.base.codec.Encoder;
+import dev.trimaran.raft.typed.encoding.ValueCodec;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.UUID;
@@ -14,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param timeMs the proposer's {@link ClusterClock}, or 0 if the entry is just a command
  * @param firesTimers whether a {@link TimedMachine} wrote the entry
- * @param command the encoded command, or an empty array if the entry only advances the time
+ * @param command the encoded command, or at most its version byte if the entry only advances the
+ *     time
  */
 record LogEntry(long timeMs, boolean firesTimers, @Nullable Id id, byte[] command) {
 
@@ -31,7 +33,12 @@ record LogEntry(long timeMs, boolean firesTimers, @Nullable Id id, byte[] comman
   record Id(UUID digest, long commandHash, KnownIds.Limits limits) {}
 
   boolean isTick() {
-    return command.length == 0;
+    return command.length == 0 || (command.length == 1 && isCurrent());
+  }
+
+  /** Returns whether the proposer knew that all members can read the current version of values. */
+  boolean isCurrent() {
+    return command.length > 0 && command[0] == ValueCodec.VERSION;
   }
 
   boolean hasTime() {

@@ -3,9 +3,8 @@ package dev.trimaran.raft.typed;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimaran.base.Checks;
-import dev.trimaran.base.reflect.Comparison;
-import dev.trimaran.base.reflect.Difference;
 import dev.trimaran.raft.typed.encoding.ValueCodec;
+import java.io.OutputStream;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -21,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * state, and its logs must be replayed with that order. For such a machine, later releases append a
  * mark to each command, and the first command of the log selects the initial state.
  *
- * @param marksCommands whether the initial state differs from that of release 0.4.0
+ * @param marksCommands whether the codecs write version 1, and the initial state differs from that
+ *     of release 0.4.0
  */
 record MachineType<M extends TypedMachine<C, R>, C, R>(
     Class<M> type,
@@ -30,7 +30,10 @@ record MachineType<M extends TypedMachine<C, R>, C, R>(
     ValueCodec<R> results,
     boolean marksCommands) {
   /** White space after the JSON, which every release ignores when it decodes. */
-  private static final byte MARK = ' ';
+  static final byte MARK = ' ';
+
+  /** The maximum size of a state that {@link #applyChecked} checks, as part of the log's format. */
+  private static final int MAX_CHECKED_BYTES = 16 << 10;
 
   static <M extends TypedMachine<C, R>, C, R> MachineType<M, C, R> of(Class<M> type) {
     Checks.argument(
@@ -42,20 +45,35 @@ record MachineType<M extends TypedMachine<C, R>, C, R>(
               || generic.getRawType() == TimedMachine.class)) {
         Type[] arguments = generic.getActualTypeArguments();
         var states = new ValueCodec<M>(type, "the state machine");
-        M created = ValueCodec.newInstance(type);
+        states.encodeChecked(ValueCodec.newInstance(type));
         return new MachineType<>(
             type,
             states,
             new ValueCodec<C>(arguments[0], "the command"),
             new ValueCodec<R>(arguments[1], "the result"),
-            !Arrays.equals(
-                states.encode(created), ValueCodec.withUnsortedEnums(type).encode(created)));
+            false);
       }
     }
     throw new IllegalArgumentException(
         "the command and result types of "
             + type.getName()
             + " are unknown; declare it with 'implements TypedMachine<YourCommand, YourResult>'");
+  }
+
+  /** Returns this machine with the forms and rules of release 0.8.0. */
+  MachineType<M, C, R> inVersion1() {
+    M created = ValueCodec.newInstance(type);
+    ValueCodec<M> old = states.inVersion1();
+    return new MachineType<>(
+        type,
+        old,
+        commands.inVersion1(),
+        results.inVersion1(),
+        !Arrays.equals(old.encode(created), ValueCodec.withUnsortedEnums(type).encode(created)));
+  }
+
+  boolean isCurrent() {
+    return states.isCurrent();
   }
 
   String name() {
@@ -76,18 +94,6 @@ record MachineType<M extends TypedMachine<C, R>, C, R>(
     return ValueCodec.withUnsortedEnums(type).encode(ValueCodec.newInstance(type));
   }
 
-  /** Describes how the initial state differs from the result of the constructor, if it does. */
-  @Nullable String initialProblem() {
-    M created = ValueCodec.newInstance(type);
-    return states.restoreProblem(created, states.encode(created), true);
-  }
-
-  byte[] mark(byte[] encoded) {
-    return marksCommands
-        ? ByteBuffer.allocate(encoded.length + 1).put(encoded).put(MARK).array()
-        : encoded;
-  }
-
   static boolean isMarked(byte[] encoded) {
     return encoded[encoded.length - 1] == MARK;
   }
@@ -96,27 +102,43 @@ record MachineType<M extends TypedMachine<C, R>, C, R>(
    * Encodes a command and decodes it again, because an unreadable log entry would stop every node.
    */
   byte[] encodeCommand(C command) {
-    byte[] encoded = commands.encode(requireNonNull(command, "the command must not be null"));
-    Difference difference =
-        Comparison.between(command, commands.decode(encoded), Comparison.Rules.DEFAULT);
-    if (difference != null) {
-      throw new IllegalArgumentException(
-          "the command cannot be stored: "
-              + difference
-              + "; let its constructors keep their arguments unchanged");
-    }
-    return mark(encoded);
+    byte[] encoded =
+        commands.encodeChecked(requireNonNull(command, "the command must not be null"));
+    return marksCommands
+        ? ByteBuffer.allocate(encoded.length + 1).put(encoded).put(MARK).array()
+        : encoded;
   }
 
   /**
    * Applies a command. The result is encoded at once, because it may refer to the mutable state.
    */
   byte[] apply(M machine, C command, long timeMs) {
+    return results.encode(call(machine, command, timeMs));
+  }
+
+  /**
+   * Like {@link #apply}, but if the state is small, also throws unless the new state and the result
+   * would be read back unchanged.
+   */
+  byte[] applyChecked(M machine, C command, long timeMs) {
+    if (!states.fitsInto(MAX_CHECKED_BYTES, machine)) {
+      return apply(machine, command, timeMs);
+    }
+    R result = call(machine, command, timeMs);
+    if (states.fitsInto(MAX_CHECKED_BYTES, machine)) {
+      states.encodeChecked(machine);
+    } else {
+      states.encodeState(machine, OutputStream::nullOutputStream); // A copy may not fit the heap.
+    }
+    return results.encodeChecked(result);
+  }
+
+  private R call(M machine, C command, long timeMs) {
     R result =
         machine instanceof TimedMachine<?, ?>
             ? timed(machine).apply(command, Instant.ofEpochMilli(timeMs))
             : machine.apply(command);
-    return results.encode(requireNonNull(result, "apply must not return null"));
+    return requireNonNull(result, "apply must not return null");
   }
 
   private TimedMachine<C, R> timed(TypedMachine<C, R> machine) {

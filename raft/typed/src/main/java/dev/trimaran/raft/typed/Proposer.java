@@ -7,6 +7,7 @@ import dev.trimaran.base.codec.Digests;
 import dev.trimaran.raft.node.RaftException;
 import dev.trimaran.raft.node.RaftNode;
 import dev.trimaran.raft.node.StateMachine;
+import dev.trimaran.raft.typed.encoding.ValueCodec;
 import java.nio.ByteBuffer;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -17,24 +18,38 @@ import org.jspecify.annotations.Nullable;
  * Turns commands into log entries, and outcomes into results.
  *
  * @param upgraded returns a future that completes once all members can read entries with a time
+ * @param readable returns a future with the newest codecs whose version all members can read
  */
 record Proposer<C, R>(
     MachineType<?, C, R> type,
     RaftNode raft,
     ClusterClock clock,
     KnownIds.Limits limits,
-    Supplier<CompletableFuture<?>> upgraded) {
+    Supplier<CompletableFuture<?>> upgraded,
+    Supplier<CompletableFuture<? extends MachineType<?, C, R>>> readable) {
 
   CompletableFuture<StateMachine.Result> propose(@Nullable String id, C command) {
-    byte[] encoded = type.encodeCommand(command);
-    return id == null && !type.isTimed()
-        ? raft.propose(encoded)
-        : proposeWithTime(id == null ? null : id(id, command), encoded);
+    byte[] current = type.encodeCommand(command);
+    LogEntry.Id known = id == null ? null : id(id, command);
+    return readable
+        .get()
+        .thenCompose(codecs -> {
+          // The caller may have changed the command in the meantime.
+          byte[] encoded =
+              codecs.isCurrent() ? current : codecs.encodeCommand(type.commands().decode(current));
+          return known == null && !type.isTimed()
+              ? raft.propose(encoded)
+              : proposeWithTime(known, encoded);
+        });
   }
 
   /** Appends the time, which fires the timers that are due. */
   CompletableFuture<StateMachine.Result> tick() {
-    return proposeWithTime(null, new byte[0]);
+    return readable
+        .get()
+        .thenCompose(codecs ->
+            proposeWithTime(
+                null, codecs.isCurrent() ? new byte[] {ValueCodec.VERSION} : new byte[0]));
   }
 
   private CompletableFuture<StateMachine.Result> proposeWithTime(

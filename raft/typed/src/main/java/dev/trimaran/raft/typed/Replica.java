@@ -5,6 +5,7 @@ import dev.trimaran.base.codec.Encoder;
 import dev.trimaran.raft.node.RaftException;
 import dev.trimaran.raft.node.StateMachine;
 import dev.trimaran.raft.typed.encoding.DeepCopy;
+import dev.trimaran.raft.typed.encoding.ValueCodec;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
@@ -26,6 +27,10 @@ import org.slf4j.LoggerFactory;
 /**
  * One node's instance of a typed machine, as a state machine of the Raft library. An entry first
  * fires the timers that are due at its time, and then applies its command unless its ID is known.
+ *
+ * <p>The first entry in the current version of values switches the state, its results and its
+ * timers to that version. All nodes therefore change their rules at the same index, and write no
+ * snapshot before it that release 0.8.0 could not read.
  */
 final class Replica<M extends TypedMachine<C, R>, C, R> implements StateMachine {
 
@@ -38,11 +43,18 @@ final class Replica<M extends TypedMachine<C, R>, C, R> implements StateMachine 
   /** How long timers wait after one of them has failed. This is part of the log's format. */
   static final long TIMER_PAUSE_MS = Duration.ofMinutes(1).toMillis();
 
+  /**
+   * Up to this index, a command fails if it leaves a state that cannot be stored, so that a
+   * developer's first test finds such a state. This is part of the log's format.
+   */
+  static final long MAX_CHECKED_INDEX = 1000;
+
   private static final Logger LOG = LoggerFactory.getLogger(TypedNode.class);
   private static final int CHUNK_BYTES = 256 << 10;
 
   /** The check of a snapshot builds a second state, for which a large state leaves no room. */
-  private static final long MAX_CHECKED_BYTES = Runtime.getRuntime().maxMemory() / 64;
+  private static final int MAX_CHECKED_BYTES =
+      Math.clamp(Runtime.getRuntime().maxMemory() / 64, 0, 1 << 30);
 
   /** Observes each command after it has been applied or undone, while the state is locked. */
   interface Listener<M> {
@@ -53,6 +65,7 @@ final class Replica<M extends TypedMachine<C, R>, C, R> implements StateMachine 
   record Step(long index, int ordinal, LogEntry.@Nullable Id id) {}
 
   private final MachineType<M, C, R> type;
+  private final MachineType<M, C, R> version1;
   private final Listener<M> listener;
   private final List<Feed<M, C, R>> feeds = new CopyOnWriteArrayList<>();
   private volatile long timerMs;
@@ -84,22 +97,24 @@ final class Replica<M extends TypedMachine<C, R>, C, R> implements StateMachine 
   Replica(MachineType<M, C, R> type, Listener<M> listener) {
     this.type = type;
     this.listener = listener;
-    state = initialState();
-    warn(type.initialProblem());
+    version1 = type.inVersion1();
+    state = initialState(version1);
     publishTimer();
   }
 
-  private UndoableState<M, C, R> initialState() {
-    return new UndoableState<>(type, Checkpoint.of(type.states().encode(type.initial())));
+  private UndoableState<M, C, R> initialState(MachineType<M, C, R> codecs) {
+    return new UndoableState<>(codecs, Checkpoint.of(codecs.states().encode(codecs.initial())));
   }
 
-  /**
-   * A state is encoded after its commands have committed, so rejecting it would stop every node.
-   */
-  private void warn(@Nullable String problem) {
-    if (problem != null) {
-      hasWarned = true;
-      LOG.warn("The state of {} does not survive a snapshot: {}", type.name(), problem);
+  /** This check depends on the node's heap, so it cannot change the outcome of a command. */
+  private void warnIfUnrestorable() {
+    ValueCodec<M> codec = state.type().states();
+    if (!hasWarned && codec.fitsInto(MAX_CHECKED_BYTES, state.get())) {
+      String problem = codec.restoreProblem(state.get());
+      if (problem != null) {
+        hasWarned = true;
+        LOG.warn("The state of {} does not survive a snapshot: {}", type.name(), problem);
+      }
     }
   }
 
@@ -118,9 +133,7 @@ final class Replica<M extends TypedMachine<C, R>, C, R> implements StateMachine 
     lock.lock();
     try {
       consistent = false;
-      if (isInitial && type.marksCommands() && !entry.hasTime() && !MachineType.isMarked(encoded)) {
-        state = new UndoableState<>(type, Checkpoint.of(type.unmarkedInitial()));
-      }
+      selectVersion(entry);
       isInitial = false;
       isNew = false;
       int fired = entry.firesTimers() ? fireTimers(index, Math.max(timeMs, entry.timeMs())) : 0;
@@ -137,6 +150,20 @@ final class Replica<M extends TypedMachine<C, R>, C, R> implements StateMachine 
     }
   }
 
+  private void selectVersion(LogEntry entry) {
+    if (entry.isCurrent() && isInitial) {
+      state = initialState(type);
+    } else if (entry.isCurrent() && !state.type().isCurrent()) {
+      warnIfUnrestorable();
+      state.upgrade(type);
+    } else if (isInitial
+        && version1.marksCommands()
+        && !entry.hasTime()
+        && !MachineType.isMarked(entry.command())) {
+      state = new UndoableState<>(version1, Checkpoint.of(type.unmarkedInitial()));
+    }
+  }
+
   private Outcome applyOnce(Step step, C command, byte[] encoded) {
     LogEntry.Id id = step.id();
     Outcome outcome = id == null ? null : ids.admit(id, timeMs);
@@ -150,7 +177,8 @@ final class Replica<M extends TypedMachine<C, R>, C, R> implements StateMachine 
   }
 
   private Outcome run(Step step, C command, byte[] encoded) {
-    Outcome outcome = state.apply(command, encoded, timeMs);
+    boolean isChecked = state.type().isCurrent() && step.index() <= MAX_CHECKED_INDEX;
+    Outcome outcome = state.apply(command, encoded, timeMs, isChecked);
     if (outcome instanceof Outcome.Failed failed) {
       LOG.error(
           "{} failed to apply the {} at index {}; undoing the command",
@@ -172,7 +200,7 @@ final class Replica<M extends TypedMachine<C, R>, C, R> implements StateMachine 
     while (steps < MAX_TIMERS && untilMs >= timersPausedUntilMs) {
       MachineType.Due due;
       try {
-        due = type.due(state.get(), untilMs, previous);
+        due = state.type().due(state.get(), untilMs, previous);
       } catch (RuntimeException e) {
         LOG.error("the timers of {} wait for a minute after index {}", type.name(), index, e);
         timersPausedUntilMs = untilMs + TIMER_PAUSE_MS;
@@ -294,14 +322,14 @@ final class Replica<M extends TypedMachine<C, R>, C, R> implements StateMachine 
       Checkpoint encoded = state.encode();
       consistent = true;
       // The check costs more than the snapshot, so the intervals between checks double.
-      if (!hasWarned && encoded.size() <= MAX_CHECKED_BYTES && Long.bitCount(++snapshots) == 1) {
-        warn(type.states().restoreProblem(state.get(), type.states().encode(state.get()), true));
+      if (encoded.size() <= MAX_CHECKED_BYTES && Long.bitCount(++snapshots) == 1) {
+        warnIfUnrestorable();
       }
       Encoder header = new Encoder(64);
       if (timeMs != 0) {
         ids.write(header.u8(LogEntry.VERSION).i64(timeMs).i64(timersPausedUntilMs));
       }
-      byte[] mark = isInitial ? type.mark(new byte[0]) : new byte[0];
+      byte[] mark = isInitial ? new byte[] {MachineType.MARK} : new byte[0];
       List<InputStream> parts =
           List.of(
               new ByteArrayInputStream(header.copy()),
@@ -317,7 +345,7 @@ final class Replica<M extends TypedMachine<C, R>, C, R> implements StateMachine 
     lock.lock();
     try {
       consistent = false;
-      state = initialState(); // The heap may have no room for two states.
+      state = initialState(version1); // The heap may have no room for two states.
       in.mark(1);
       boolean hasTime = in.read() == LogEntry.VERSION;
       if (!hasTime) {
@@ -328,7 +356,7 @@ final class Replica<M extends TypedMachine<C, R>, C, R> implements StateMachine 
       ids = hasTime ? KnownIds.read(in) : new KnownIds();
       var encoded = new Checkpoint();
       in.transferTo(encoded);
-      state = new UndoableState<>(type, encoded);
+      state = new UndoableState<>(encoded.isCurrent() ? type : version1, encoded);
       consistent = true;
       isInitial = encoded.isMarked();
       isNew = false;
@@ -342,7 +370,7 @@ final class Replica<M extends TypedMachine<C, R>, C, R> implements StateMachine 
   }
 
   private String unreadable(String what, Exception cause) {
-    return "%s cannot read %s: %s; start this node with a version of the application that can read it"
+    return "%s cannot read %s: %s. If a newer version of the application wrote it, upgrade this node"
         .formatted(type.name(), what, cause.getMessage());
   }
 

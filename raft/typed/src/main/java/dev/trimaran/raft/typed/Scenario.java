@@ -31,7 +31,6 @@ record Scenario<M extends TypedMachine<C, R>, C, R>(
 
   /** Runs without a cluster, where a difference between two runs has only one possible cause. */
   void runAlone() {
-    checkRestorable(type.initialProblem());
     List<byte[]> chosen = new ArrayList<>();
     List<String> expected = observe(chosen, UnaryOperator.identity());
     compareRuns(
@@ -44,8 +43,8 @@ record Scenario<M extends TypedMachine<C, R>, C, R>(
         chosen,
         expected,
         observe(chosen, state -> type.states().decode(type.states().encode(state))),
-        "the state does not survive a snapshot; look for transient fields, mutable objects"
-            + " that are referenced twice, and iteration in hash order");
+        "the state does not survive a snapshot; look for transient fields, views of"
+            + " other collections, and iteration in hash order");
   }
 
   /**
@@ -100,7 +99,7 @@ record Scenario<M extends TypedMachine<C, R>, C, R>(
   /** Checks a state, and describes it together with the result of the command that led to it. */
   String inspect(M state, byte[] result) {
     // Encoding also reports cycles, which canonicalText does not always detect.
-    checkRestorable(type.states().restoreProblem(state, type.states().encode(state), false));
+    checkRestorable(type.states().restoreProblem(state));
     invariant.accept(state);
     return "result "
         + resultText(result)

@@ -14,19 +14,27 @@ package dev.trimaran.raft.typed;
  *       maps must use the natural order, as {@code EnumSet} and {@code EnumMap} do. Other sets and
  *       maps are restored with insertion order.
  *   <li>primitives and their wrappers, {@code String}, {@code byte[]}, {@code BigDecimal}, {@code
- *       BigInteger}, {@code UUID}, {@code Duration}, {@code Instant}, {@code LocalDate}, {@code
- *       LocalTime}, {@code LocalDateTime} and {@code OffsetDateTime}
+ *       BigInteger}, {@code UUID}, {@code URI}, {@code Currency}, {@code Locale}, {@code Charset},
+ *       {@code Path}, {@code File}, {@code Date}, {@code TimeZone}, {@code OptionalInt}, {@code
+ *       OptionalLong}, {@code OptionalDouble} and the value types of {@code java.time}. A {@code
+ *       ZonedDateTime} keeps its instant and its zone; its local time follows the node's JDK.
  * </ul>
  *
  * <p>A machine that needs the time or timers implements {@link TimedMachine} instead.
  *
- * <p>The state must be a tree: a mutable object that is referenced twice is restored as two
- * objects.
+ * <p>A mutable object that is referenced twice within one state, command or result is restored as
+ * one object. A view of another collection, such as {@code keySet()}, is restored as a copy.
  *
  * <p>The state's JSON is limited to 200 levels of nesting, and commands and queries wait while the
- * node encodes it. A state that cannot be encoded, such as one with a cycle or a sorted map with a
- * comparator, stops the node. A state that would be restored differently, such as a map in access
- * order, causes a warning.
+ * node encodes it. A state cannot be stored if it has a cycle, a comparator, or a collection with
+ * rules of its own, such as a map in access order. Such an initial state fails the start. Within
+ * the log's first 1,000 entries, a command that turns a state of at most 16 KiB into such a state
+ * fails and is undone. Otherwise the state stops the node when it is next encoded. A constructor
+ * that changes a restored value fails those early commands too, and later causes a warning.
+ *
+ * <p>A stored value is read exactly, or stops the node. To rename a field, annotate it with
+ * Jackson's {@code @JsonAlias("oldName")}. To remove one, annotate its class with
+ * {@code @JsonIgnoreProperties("oldName")}. Other Jackson annotations have no effect.
  *
  * @param <C> the commands, usually a sealed interface of records
  * @param <R> the results, including those of rejected commands

@@ -2,6 +2,7 @@ package dev.trimaran.raft.typed;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Loops;
 import dev.trimaran.io.RealWorld;
 import dev.trimaran.raft.core.model.Role;
@@ -25,6 +26,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,6 +56,9 @@ public final class TypedNode<M extends TypedMachine<C, R>, C, R> implements Auto
 
   /** The first protocol release of the member list whose nodes read entries with a time. */
   private static final int RELEASE_WITH_TIME = 3;
+
+  /** The first protocol release whose nodes read the current version of values: 0.9.0. */
+  private static final int RELEASE_WITH_EXACT_VALUES = 4;
 
   /** The registration of a listener. */
   public interface Subscription extends AutoCloseable {
@@ -103,8 +108,19 @@ public final class TypedNode<M extends TypedMachine<C, R>, C, R> implements Auto
     stopped = raft.stopped();
     NodeLimits limits = options.raft().limits();
     clock = new ClusterClock(world.world(), raft, limits, replica::timeMs, membership::clocks);
+    Duration timeout = limits.proposalTimeout();
+    MachineType<M, C, R> version1 = type.inVersion1();
+    NodeId self = options.raft().self();
     proposer =
-        new Proposer<>(type, raft, clock, options.ids(), () -> upgraded(limits.proposalTimeout()));
+        new Proposer<>(
+            type,
+            raft,
+            clock,
+            options.ids(),
+            () -> upgraded(timeout),
+            () ->
+                listWithReport(self, timeout)
+                    .thenApply(list -> readsExactValues(list) ? type : version1));
     timers = type.isTimed() ? TimerLoop.start(world.world().loops(), replica, proposer) : null;
     listeners = new Listeners<>(type, replica);
     raft.onRoleChange(view -> listeners.leads(view.role() == Role.LEADER));
@@ -116,6 +132,39 @@ public final class TypedNode<M extends TypedMachine<C, R>, C, R> implements Auto
             raft.fail(failure);
           }
         });
+  }
+
+  /**
+   * Waits until the member list has this node's report of its release. The list of a node with an
+   * empty directory would otherwise show no old members, because it shows no started members.
+   */
+  private CompletableFuture<MemberList> listWithReport(NodeId self, Duration timeout) {
+    Predicate<MemberList> hasReport =
+        list ->
+            list.member(self)
+                .filter(
+                    member -> !member.isActive() || member.release() >= RELEASE_WITH_EXACT_VALUES)
+                .isPresent();
+    MemberList known = membership.list();
+    if (hasReport.test(known)) {
+      return CompletableFuture.completedFuture(known);
+    }
+    return membership
+        .await(hasReport)
+        .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+        .exceptionally(failure -> {
+          throw new RaftException(
+              stopped.isDone() ? RaftException.Reason.STOPPED : RaftException.Reason.NO_LEADER,
+              "the command had no effect, because this node has not reached a majority of the"
+                  + " members since it started; check that they are running");
+        });
+  }
+
+  /** A member that has never started does not count, so a new cluster never uses version 1. */
+  private static boolean readsExactValues(MemberList list) {
+    return list.members().stream()
+        .filter(member -> member.hasStarted() && member.state() != ClusterMember.State.REMOVED)
+        .allMatch(member -> member.release() >= RELEASE_WITH_EXACT_VALUES);
   }
 
   /** Waits until no member is known to run a release that would stop at an entry with a time. */
@@ -145,8 +194,8 @@ public final class TypedNode<M extends TypedMachine<C, R>, C, R> implements Auto
   /**
    * Starts a node from the data in its directory. This method does not wait for other nodes.
    *
-   * @throws IllegalArgumentException if the machine uses a type that cannot be stored, or the
-   *     options are incomplete
+   * @throws IllegalArgumentException if the machine uses a type or an initial value that cannot be
+   *     stored, or the options are incomplete
    * @throws IOException if the address or directory is in use, or the directory's data is
    *     unreadable or belongs to another node
    */

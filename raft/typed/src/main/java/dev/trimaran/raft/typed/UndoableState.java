@@ -27,8 +27,8 @@ final class UndoableState<M extends TypedMachine<C, R>, C, R> {
 
   private record Journaled(byte[] command, long timeMs) {}
 
-  private final MachineType<M, C, R> type;
   private final List<Journaled> journal = new ArrayList<>();
+  private MachineType<M, C, R> type;
   private long journalBytes;
   private Checkpoint checkpoint;
   private @Nullable M state;
@@ -43,22 +43,38 @@ final class UndoableState<M extends TypedMachine<C, R>, C, R> {
     return requireNonNull(state);
   }
 
+  /** Returns the codecs in whose version the state, its results and its timers are encoded. */
+  MachineType<M, C, R> type() {
+    return type;
+  }
+
+  /**
+   * Leaves version 1. Its snapshots split shared objects, and the nodes have loaded them at
+   * different indexes, so every node first splits the objects that it still shares.
+   */
+  void upgrade(MachineType<M, C, R> current) {
+    encode();
+    rebuild();
+    type = current;
+  }
+
   /**
    * Applies a command or undoes it.
    *
    * @param command the decoded form of {@code encoded}
+   * @param isChecked whether the command also fails if it leaves a state that cannot be stored
    */
-  Outcome apply(C command, byte[] encoded, long timeMs) {
-    Outcome outcome = applyOrUndo(command, new Journaled(encoded, timeMs));
+  Outcome apply(C command, byte[] encoded, long timeMs, boolean isChecked) {
+    Outcome outcome = applyOrUndo(command, new Journaled(encoded, timeMs), isChecked);
     if (journalBytes > Math.max(MIN_JOURNAL_BYTES, checkpoint.size() / 2)) {
       encode();
     }
     return outcome;
   }
 
-  private Outcome applyOrUndo(C command, Journaled entry) {
+  private Outcome applyOrUndo(C command, Journaled entry, boolean isChecked) {
     try {
-      return applyAndRecord(command, entry);
+      return applyAndRecord(command, entry, isChecked);
     } catch (Exception firstFailure) {
       rebuild();
     }
@@ -67,15 +83,18 @@ final class UndoableState<M extends TypedMachine<C, R>, C, R> {
     encode();
     rebuild();
     try {
-      return applyAndRecord(type.commands().decode(entry.command()), entry);
+      return applyAndRecord(type.commands().decode(entry.command()), entry, isChecked);
     } catch (Exception e) {
       rebuild();
       return new Outcome.Failed(e.toString(), e);
     }
   }
 
-  private Outcome applyAndRecord(C command, Journaled entry) {
-    byte[] result = type.apply(get(), command, entry.timeMs());
+  private Outcome applyAndRecord(C command, Journaled entry, boolean isChecked) {
+    byte[] result =
+        isChecked
+            ? type.applyChecked(get(), command, entry.timeMs())
+            : type.apply(get(), command, entry.timeMs());
     journal.add(entry);
     journalBytes += JOURNALED_BYTES + entry.command().length;
     return new Outcome.Returned(result);
@@ -83,10 +102,10 @@ final class UndoableState<M extends TypedMachine<C, R>, C, R> {
 
   private void rebuild() {
     state = null;
-    state = replay(checkpoint, journal);
+    state = replay(type, checkpoint, journal);
   }
 
-  private M replay(Checkpoint encoded, List<Journaled> commands) {
+  private M replay(MachineType<M, C, R> type, Checkpoint encoded, List<Journaled> commands) {
     M rebuilt = type.states().decode(encoded.read());
     for (Journaled each : commands) {
       type.apply(rebuilt, type.commands().decode(each.command()), each.timeMs());
@@ -98,8 +117,8 @@ final class UndoableState<M extends TypedMachine<C, R>, C, R> {
   Checkpoint encode() {
     journal.clear();
     journalBytes = 0;
-    checkpoint = new Checkpoint();
-    type.states().encodeState(get(), checkpoint);
+    checkpoint = new Checkpoint(); // Discards the old bytes first.
+    checkpoint = type.states().encodeState(get(), Checkpoint::new);
     return checkpoint;
   }
 
@@ -107,6 +126,7 @@ final class UndoableState<M extends TypedMachine<C, R>, C, R> {
   Supplier<M> capture() {
     Checkpoint encoded = checkpoint;
     List<Journaled> commands = List.copyOf(journal);
-    return () -> replay(encoded, commands);
+    MachineType<M, C, R> codecs = type;
+    return () -> replay(codecs, encoded, commands);
   }
 }

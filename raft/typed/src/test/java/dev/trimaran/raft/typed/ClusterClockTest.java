@@ -51,7 +51,14 @@ class ClusterClockTest {
           new ClusterClock(
               world, raft, NodeLimits.DEFAULT, replica::timeMs, cluster.membership(id)::clocks);
       proposers.put(
-          id, new Proposer<>(type, raft, clock, IDS, () -> CompletableFuture.completedFuture(0)));
+          id,
+          new Proposer<>(
+              type,
+              raft,
+              clock,
+              IDS,
+              () -> CompletableFuture.completedFuture(0),
+              () -> CompletableFuture.completedFuture(type)));
       TimerLoop.start(world.loops(), replica, proposers.get(id));
     }
   }

@@ -112,6 +112,45 @@ class LargeStateIT {
     run(2, "count");
   }
 
+  /** The most objects per byte: each fills 28 bytes of the heap, and all must be tracked. */
+  static final class Counters implements TypedMachine<Integer, Integer> {
+    final List<Accounts.Account> all = new ArrayList<>();
+    final List<Accounts.Account> some = new ArrayList<>();
+
+    @Override
+    public Integer apply(Integer count) {
+      for (int i = 0; i < count; i++) {
+        all.add(new Accounts.Account());
+      }
+      some.add(all.getLast());
+      return all.size();
+    }
+
+    /** Fills a quarter of the heap, and checks the state of a snapshot. */
+    public static void main(String[] unused) throws IOException {
+      var type = MachineType.of(Counters.class);
+      var replica = new Replica<>(type, (step, state, outcome) -> {});
+      replica.apply(1, 1, type.encodeCommand((HEAP_MIB << 20) / 4 / 28));
+      var bytes = new Checkpoint();
+      try (var snapshot = replica.snapshot()) {
+        for (byte[] chunk = snapshot.next(); chunk.length > 0; chunk = snapshot.next()) {
+          bytes.write(chunk);
+        }
+      }
+      replica.restore(bytes.read());
+      System.out.println(replica.<Boolean>query(state -> state.some.contains(state.all.getLast())));
+    }
+  }
+
+  @Test
+  void keepsASharedObjectAmongManySmallOnes() throws Exception {
+    List<String> command = new ArrayList<>(ChildJvm.java(Counters.class.getName(), HEAP_MIB + "m"));
+    command.replaceAll(flag -> flag.replace("UseSerialGC", "UseG1GC"));
+    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+    processes.put(0, process);
+    assertThat(process.inputReader().readAllLines()).endsWith("true");
+  }
+
   @AfterEach
   void stop() throws InterruptedException {
     for (Process process : processes.values()) {

@@ -10,6 +10,7 @@ import dev.trimaran.testsupport.Seeds;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -60,14 +61,14 @@ class MachineSimulatorTest {
     }
   }
 
-  static final class SharedList implements TypedMachine<Integer, Long> {
+  static final class SharedView implements TypedMachine<Integer, Long> {
     List<Integer> current = new ArrayList<>();
     final List<List<Integer>> all = new ArrayList<>();
 
     @Override
     public Long apply(Integer n) {
       if (all.isEmpty()) {
-        all.add(current);
+        all.add(Collections.unmodifiableList(current));
       }
       current.add(n);
       return 0L;
@@ -182,7 +183,7 @@ class MachineSimulatorTest {
   @Test
   void findsStateThatDoesNotSurviveASnapshot() {
     finds(TransientField.class, "does not survive a snapshot; look for");
-    finds(SharedList.class, "does not survive a snapshot; look for");
+    finds(SharedView.class, "does not survive a snapshot; look for");
     finds(HashOrder.class, "does not survive a snapshot; look for");
   }
 

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.DayOfWeek;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -43,7 +42,9 @@ class RestoredStateTest {
       throws IOException {
     var replica = new Replica<>(type, (index, state, outcome) -> {});
     for (byte[] command :
-        List.of(firstEncoder.apply(DayOfWeek.FRIDAY), type.encodeCommand(DayOfWeek.MONDAY))) {
+        List.of(
+            firstEncoder.apply(DayOfWeek.FRIDAY),
+            type.inVersion1().encodeCommand(DayOfWeek.MONDAY))) {
       if (restarts) {
         byte[] snapshot = replica.snapshot().next();
         replica = new Replica<>(type, (index, state, outcome) -> {});
@@ -62,12 +63,14 @@ class RestoredStateTest {
   @ValueSource(booleans = {false, true})
   void enumCollectionsKeepTheirOrder(boolean restarts) throws IOException {
     assertThat(firstDays(restarts, type::encodeCommand)).containsOnly(DayOfWeek.MONDAY);
+    assertThat(firstDays(restarts, type.inVersion1()::encodeCommand))
+        .containsOnly(DayOfWeek.MONDAY);
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aLogThatTheLastReleaseStartedKeepsItsInitialState(boolean restarts) throws IOException {
-    assertThat(firstDays(restarts, type.commands()::encode))
+    assertThat(firstDays(restarts, type.commands().inVersion1()::encode))
         .containsExactly(DayOfWeek.FRIDAY, DayOfWeek.MONDAY, DayOfWeek.MONDAY);
   }
 
@@ -81,26 +84,28 @@ class RestoredStateTest {
     }
   }
 
-  static final class Shared implements TypedMachine<String, Boolean> {
-    final List<String> first = new ArrayList<>();
-    final List<String> second = first;
-
-    @Override
-    public Boolean apply(String word) {
-      return second.add(word);
-    }
+  @Test
+  void anUnrestorableStateFailsTheSimulator() {
+    var recent = MachineType.of(Recent.class);
+    var scenario = new Scenario<>(recent, List.of(recent.encodeCommand("a")), state -> {});
+    assertThatThrownBy(scenario::runAlone).hasMessageContaining("Recent.used is a");
   }
 
   @Test
-  void unrestorableStateFailsTheSimulatorButNotANode() throws IOException {
+  void aCommandOfAnEarlierReleaseMayLeaveAnUnrestorableState() {
     var recent = MachineType.of(Recent.class);
-    byte[] command = recent.encodeCommand("a");
-    assertThatThrownBy(new Scenario<>(recent, List.of(command), state -> {})::runAlone)
-        .hasMessageContaining("Recent.used is a");
     var replica = new Replica<>(recent, (index, state, outcome) -> {});
-    assertThat(replica.apply(1, 1, command)).isInstanceOf(Outcome.Returned.class);
+    assertThat(replica.apply(1, 1, recent.inVersion1().encodeCommand("a")))
+        .isInstanceOf(Outcome.Returned.class);
     assertThat(replica.snapshot().next()).isNotEmpty();
-    assertThat(MachineType.of(Shared.class).initialProblem())
-        .startsWith("Shared.second is referenced twice");
+  }
+
+  @Test
+  void aLateCommandIsNotCheckedButItsStateIsNeverStoredWrongly() {
+    var recent = MachineType.of(Recent.class);
+    var replica = new Replica<>(recent, (index, state, outcome) -> {});
+    assertThat(replica.apply(Replica.MAX_CHECKED_INDEX + 1, 1, recent.encodeCommand("a")))
+        .isInstanceOf(Outcome.Returned.class);
+    assertThatThrownBy(replica::snapshot).hasMessageContaining("Recent.used is a");
   }
 }

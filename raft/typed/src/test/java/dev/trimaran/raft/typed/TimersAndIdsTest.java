@@ -196,7 +196,7 @@ class TimersAndIdsTest {
   void onlyTimeAndIdsChangeTheReleasedFormat() throws IOException {
     var words = MachineType.of(Words.class);
     var plain = new Replica<>(words, (step, state, outcome) -> {});
-    byte[] command = words.encodeCommand("a");
+    byte[] command = words.inVersion1().encodeCommand("a");
     byte[] entry = new LogEntry(5, false, null, command).encode();
     assertThat(entry).asString().isEqualTo("\1\"a\"");
     plain.apply(1, 1, entry);

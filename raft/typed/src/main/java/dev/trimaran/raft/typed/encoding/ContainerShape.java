@@ -2,15 +2,20 @@ package dev.trimaran.raft.typed.encoding;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.trimaran.base.reflect.ClassFields;
+import dev.trimaran.base.reflect.Containers;
 import java.lang.reflect.ParameterizedType;
 import java.util.AbstractMap;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.LinkedList;
@@ -24,9 +29,10 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.WeakHashMap;
+import java.util.concurrent.BlockingDeque;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JsonGenerator;
-import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
 /**
@@ -69,8 +75,79 @@ record ContainerShape(Kind kind, Shape element, ParameterizedType declared, bool
           Map.entry(HashMap.class, Kind.MAP),
           Map.entry(LinkedHashMap.class, Kind.MAP));
 
+  private static final String SORTED = "sorted";
+
+  private static final List<Class<?>> EXTENSIBLE =
+      List.of(
+          ArrayList.class,
+          LinkedList.class,
+          ArrayDeque.class,
+          HashMap.class,
+          HashSet.class,
+          TreeMap.class,
+          TreeSet.class,
+          EnumMap.class);
+
+  /** The immutable collections of the JDK, Kotlin and Guava, which no interface identifies. */
+  private static final Pattern IMMUTABLE =
+      Pattern.compile("Immutable|Unmodifiable|Empty|Singleton|CopiesList|Optional");
+
+  private static final ClassValue<Boolean> IS_MUTABLE =
+      new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+          return extendsPlainCollection(type) || !IMMUTABLE.matcher(type.getName()).find();
+        }
+      };
+
+  /** Every collection is restored as a mutable one, so all uses of List.of() must stay apart. */
+  static boolean isMutableCollection(Object value) {
+    return IS_MUTABLE.get(value.getClass());
+  }
+
+  private static boolean extendsPlainCollection(Class<?> type) {
+    return !ClassFields.isJdk(type)
+        && EXTENSIBLE.stream().anyMatch(plain -> plain.isAssignableFrom(type));
+  }
+
   @Override
-  public void writeValue(Object value, JsonGenerator out, boolean canonical) {
+  public boolean isMutable(Object value) {
+    return isMutableCollection(value);
+  }
+
+  @Override
+  public boolean canShare(Shape first, Object value) {
+    return first == this
+        || (first instanceof ContainerShape other
+            && other.kind == kind
+            && other.isForEnums() == isForEnums()
+            && Arrays.equals(
+                other.declared.getActualTypeArguments(), declared.getActualTypeArguments())
+            && isDeclaredType(value));
+  }
+
+  private boolean isForEnums() {
+    return declared.getRawType() == EnumSet.class || declared.getRawType() == EnumMap.class;
+  }
+
+  private boolean isDeclaredType(Object value) {
+    return ((Class<?>) declared.getRawType()).isInstance(value);
+  }
+
+  @Override
+  public void write(Object value, Output out) {
+    if ((value instanceof SortedMap<?, ?> map && map.comparator() != null)
+        || (value instanceof SortedSet<?> set && set.comparator() != null)) {
+      throw out.unstorable(
+          "has a comparator, which cannot be stored; use new TreeMap<>() or new TreeSet<>(), and"
+              + " let the keys implement Comparable");
+    } else if (out.form == Output.Form.CURRENT && hasOwnBehavior(value)) {
+      throw out.unstorable(
+          "is a %s whose own fields or rules for order, equality or size cannot be stored;"
+                  .formatted(value.getClass().getName())
+              + " use a plain collection such as new LinkedHashMap<>(), and apply those rules in"
+              + " the machine");
+    }
     Collection<?> elements =
         switch (kind) {
           case OPTIONAL -> ((Optional<?>) value).stream().toList();
@@ -78,47 +155,88 @@ record ContainerShape(Kind kind, Shape element, ParameterizedType declared, bool
           case MAP -> ((Map<?, ?>) value).entrySet();
         };
     boolean sorted =
-        isSorted(value) || (sortsEnums && (value instanceof EnumMap || value instanceof EnumSet));
+        value instanceof SortedMap
+            || value instanceof SortedSet
+            || (sortsEnums && (value instanceof EnumMap || value instanceof EnumSet));
     if (sorted) {
-      out.writeStartObject().writeName("sorted");
+      out.json.writeStartObject().writeName(SORTED);
     }
-    out.writeStartArray();
-    if (canonical && !sorted && (kind == Kind.SET || kind == Kind.MAP)) {
+    out.json.writeStartArray();
+    if (out.form == Output.Form.CANONICAL && !sorted && (kind == Kind.SET || kind == Kind.MAP)) {
       elements.stream()
-          .map(each -> ValueCodec.canonicalText(element, each))
+          .map(each -> ValueCodec.text(element, each, Output.Form.CANONICAL))
           .sorted()
-          .forEach(out::writeRawValue);
+          .forEach(out.json::writeRawValue);
     } else {
       for (Object each : elements) {
-        element.write(each, out, canonical);
+        out.write(element, each);
       }
     }
-    out.writeEndArray();
+    out.json.writeEndArray();
     if (sorted) {
-      out.writeEndObject();
+      out.json.writeEndObject();
     }
   }
 
-  private static boolean isSorted(Object value) {
-    if ((value instanceof SortedMap<?, ?> map && map.comparator() != null)
-        || (value instanceof SortedSet<?> set && set.comparator() != null)) {
-      throw new IllegalArgumentException(
-          "the comparator of a sorted map or set cannot be stored; make its keys Comparable instead");
+  private static boolean hasOwnBehavior(Object value) {
+    Class<?> type = value.getClass();
+    return (value instanceof LinkedHashMap<?, ?> map && isAccessOrdered(map))
+        || value instanceof IdentityHashMap
+        || value instanceof WeakHashMap
+        || (value instanceof BlockingDeque<?> queue
+            && queue.remainingCapacity() < Integer.MAX_VALUE - queue.size())
+        || (extendsPlainCollection(type)
+            && (type.getDeclaredMethods().length > 0
+                || ClassFields.of(type).all().stream().anyMatch(field -> !field.isSynthetic())));
+  }
+
+  /** The general test clones the map, for which a large state leaves no room. */
+  private static <K, V> boolean isAccessOrdered(LinkedHashMap<K, V> map) {
+    if (map.size() < 2) {
+      return Containers.isAccessOrdered(map);
     }
-    return value instanceof SortedMap || value instanceof SortedSet;
+    K first = map.keySet().iterator().next();
+    V value = map.get(first);
+    boolean hasMoved = map.keySet().iterator().next() != first;
+    if (hasMoved) {
+      map.putFirst(first, value);
+    }
+    return hasMoved;
   }
 
   @Override
-  public Object readValue(JsonParser in) {
-    boolean sorted = in.currentToken() == JsonToken.START_OBJECT && "sorted".equals(in.nextName());
-    Shape.expect(JsonToken.START_ARRAY, sorted ? in.nextToken() : in.currentToken());
+  public Object read(Input in) {
+    boolean sorted =
+        in.json.currentToken() == JsonToken.PROPERTY_NAME && SORTED.equals(in.json.currentName());
+    in.require((sorted ? in.json.nextToken() : in.json.currentToken()) == JsonToken.START_ARRAY);
     List<@Nullable Object> elements = new ArrayList<>();
-    while (in.nextToken() != JsonToken.END_ARRAY) {
-      elements.add(element.read(in));
+    while (in.json.nextToken() != JsonToken.END_ARRAY) {
+      elements.add(in.read(element));
     }
-    if (sorted) {
-      Shape.expect(JsonToken.END_OBJECT, in.nextToken());
+    in.require(!sorted || in.json.nextToken() == JsonToken.END_OBJECT);
+    Object value;
+    try {
+      value = collect(elements, sorted);
+    } catch (ClassCastException | NullPointerException e) {
+      throw in.otherType(e); // The elements are null, or are no longer Comparable.
     }
+    in.require(
+        !in.isStrict
+            || (size(value) == elements.size()
+                && isDeclaredType(value)
+                && (sorted || !isForEnums())));
+    return value;
+  }
+
+  private static int size(Object container) {
+    return switch (container) {
+      case Optional<?> optional -> optional.isPresent() ? 1 : 0;
+      case Map<?, ?> map -> map.size();
+      default -> ((Collection<?>) container).size();
+    };
+  }
+
+  private Object collect(List<@Nullable Object> elements, boolean sorted) {
     return switch (kind) {
       case OPTIONAL -> elements.stream().findFirst();
       case LIST -> elements;
@@ -159,23 +277,20 @@ record ContainerShape(Kind kind, Shape element, ParameterizedType declared, bool
   record Pair(Shape keys, Shape values) implements Shape {
 
     @Override
-    public void writeValue(Object value, JsonGenerator out, boolean canonical) {
+    public void write(Object value, Output out) {
       var entry = (Map.Entry<?, ?>) value;
-      out.writeStartArray();
-      keys.write(entry.getKey(), out, canonical);
-      values.write(entry.getValue(), out, canonical);
-      out.writeEndArray();
+      out.json.writeStartArray();
+      out.write(keys, entry.getKey());
+      out.write(values, entry.getValue());
+      out.json.writeEndArray();
     }
 
     @Override
-    public Object readValue(JsonParser in) {
-      Shape.expect(JsonToken.START_ARRAY, in.currentToken());
-      in.nextToken();
-      Object key = keys.read(in);
-      in.nextToken();
-      Object value = values.read(in);
-      Shape.expect(JsonToken.END_ARRAY, in.nextToken());
-      return new AbstractMap.SimpleImmutableEntry<>(key, value);
+    public Object read(Input in) {
+      in.require(in.json.currentToken() == JsonToken.START_ARRAY);
+      var entry = new AbstractMap.SimpleImmutableEntry<>(in.readNext(keys), in.readNext(values));
+      in.require(in.json.nextToken() == JsonToken.END_ARRAY);
+      return entry;
     }
   }
 }

@@ -1,25 +1,28 @@
 package dev.trimaran.raft.typed.encoding;
 
 import java.lang.reflect.Field;
+import java.nio.charset.Charset;
+import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.Date;
 import java.util.Deque;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.LinkedList;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TimeZone;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DeepCopy {
 
-  private static final Set<Class<?>> PRIMITIVE_OPTIONALS =
-      Set.of(OptionalInt.class, OptionalLong.class, OptionalDouble.class);
+  /** The copy of each object that is finished, so that a shared object is copied once. */
+  private final Map<Object, Object> copies = new IdentityHashMap<>(4);
 
   private DeepCopy() {}
 
@@ -40,17 +43,40 @@ public final class DeepCopy {
    */
   @SuppressWarnings({"unchecked", "NullAway"}) // only the copy of null is null
   public static <T extends @Nullable Object> T of(T value) {
-    return (T) copy(value, 0);
+    return (T) new DeepCopy().copy(value, 0);
   }
 
-  private static @Nullable Object copy(@Nullable Object value, int depth) {
-    if (depth > ValueCodec.MAX_DEPTH) {
-      throw ValueCodec.tooDeep();
+  private @Nullable Object copy(@Nullable Object value, int depth) {
+    if (value == null || isImmutable(value)) {
+      return value;
+    } else if (depth > ValueCodec.MAX_DEPTH) {
+      throw new IllegalArgumentException("the query's answer " + ValueCodec.TOO_DEEP);
     }
-    int next = depth + 1;
+    Object copy = copies.get(value);
+    if (copy == null) {
+      copy = copyContent(value, depth + 1);
+      boolean isCollection = value instanceof Collection || value instanceof Map;
+      if (!isCollection || ContainerShape.isMutableCollection(value)) {
+        copies.put(value, copy);
+      }
+    }
+    return copy;
+  }
+
+  private static boolean isImmutable(Object value) {
     return switch (value) {
-      case null -> null;
-      case Enum<?> constant -> constant;
+      case byte[] _, Date _, TimeZone _ -> false;
+      case Enum<?> _, ZoneId _, Charset _, Path _ -> true;
+      default ->
+          ScalarShape.supports(value.getClass())
+              || OptionalNumberShape.ALL.containsKey(value.getClass());
+    };
+  }
+
+  private Object copyContent(Object value, int next) {
+    return switch (value) {
+      case Date date -> date.clone();
+      case TimeZone zone -> zone.clone();
       case EnumSet<?> constants -> constants.clone();
       case EnumMap<?, ?> map -> copyEnumMap(map, next);
       case byte[] bytes -> bytes.clone();
@@ -65,7 +91,7 @@ public final class DeepCopy {
   }
 
   @SuppressWarnings("unchecked") // the copied keys have the types of the original keys
-  private static Object copyMap(Map<?, ?> map, int depth) {
+  private Object copyMap(Map<?, ?> map, int depth) {
     Map<Object, Object> copy =
         map instanceof SortedMap<?, ?> sorted
             ? new TreeMap<>((Comparator<Object>) sorted.comparator())
@@ -75,7 +101,7 @@ public final class DeepCopy {
   }
 
   @SuppressWarnings("unchecked") // the copied elements have the types of the original elements
-  private static Object copyCollection(Collection<?> collection, int depth) {
+  private Object copyCollection(Collection<?> collection, int depth) {
     Collection<Object> copy =
         switch (collection) {
           case SortedSet<?> sorted -> new TreeSet<>((Comparator<Object>) sorted.comparator());
@@ -91,17 +117,14 @@ public final class DeepCopy {
     "unchecked",
     "NullAway"
   }) // the copied values have the types of the original values
-  private static <V> Object copyEnumMap(EnumMap<?, V> map, int depth) {
+  private <V> Object copyEnumMap(EnumMap<?, V> map, int depth) {
     EnumMap<?, V> copy = map.clone();
     copy.replaceAll((key, value) -> (V) copy(value, depth));
     return copy;
   }
 
-  private static Object copyObject(Object value, int depth) {
+  private Object copyObject(Object value, int depth) {
     Class<?> type = value.getClass();
-    if (ScalarShape.supports(type) || PRIMITIVE_OPTIONALS.contains(type)) {
-      return value;
-    }
     if (!Structure.supports(type)) {
       throw new IllegalArgumentException(
           "the query returned a "
@@ -113,6 +136,6 @@ public final class DeepCopy {
     for (Field field : structure.fields()) {
       values.put(field, copy(Structure.get(field, value), depth));
     }
-    return structure.create(values);
+    return structure.create(values, true);
   }
 }

@@ -1,8 +1,8 @@
 package dev.trimaran.raft.typed.encoding;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.Map;
-import tools.jackson.core.JsonGenerator;
-import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
 /**
@@ -11,22 +11,23 @@ import tools.jackson.core.JsonToken;
 record SealedShape(Class<?> type, Map<String, Shape> variants) implements Shape {
 
   @Override
-  public void writeValue(Object value, JsonGenerator out, boolean canonical) {
+  public void write(Object value, Output out) {
     Class<?> variant =
         value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
-    out.writeStartObject().writeName(variant.getSimpleName());
-    Shape.named(variants, variant.getSimpleName(), type).writeValue(value, out, canonical);
-    out.writeEndObject();
+    out.json.writeStartObject().writeName(variant.getSimpleName());
+    out.write(requireNonNull(variants.get(variant.getSimpleName())), value);
+    out.json.writeEndObject();
   }
 
   @Override
-  public Object readValue(JsonParser in) {
-    Shape.expect(JsonToken.START_OBJECT, in.currentToken());
-    Shape.expect(JsonToken.PROPERTY_NAME, in.nextToken());
-    Shape variant = Shape.named(variants, in.currentName(), type);
-    in.nextToken();
-    Object value = variant.readValue(in);
-    Shape.expect(JsonToken.END_OBJECT, in.nextToken());
-    return value;
+  public Object read(Input in) {
+    in.require(in.json.currentToken() == JsonToken.PROPERTY_NAME);
+    Shape variant = variants.get(in.json.currentName());
+    if (variant == null) {
+      throw in.unknown(type, in.json.currentName());
+    }
+    Object value = in.readNext(variant);
+    in.require(value != null && in.json.nextToken() == JsonToken.END_OBJECT);
+    return requireNonNull(value);
   }
 }

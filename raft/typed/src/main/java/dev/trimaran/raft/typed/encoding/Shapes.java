@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 final class Shapes {
 
   /** A shape is registered before its parts are derived, which allows recursive types. */
-  private final Map<Class<?>, Shape> known = new HashMap<>();
+  private final Map<Class<?>, Shape> known = new HashMap<>(OptionalNumberShape.ALL);
 
   private final boolean sortsEnums;
 
@@ -54,10 +54,10 @@ final class Shapes {
             + type.getTypeName()
             + ", which cannot be stored; use a record, sealed interface or final class"
             + " without type parameters or a superclass, a List, Set, Map, Deque or Optional,"
-            + " or a simple value such as a number, String, enum or Instant");
+            + " or a simple value such as a number, String, enum, Instant or URI");
   }
 
-  /** Returns the shapes of all records, classes and sealed interfaces that have been derived. */
+  /** Returns the shapes of all records, classes and sealed interfaces, among others. */
   Collection<Shape> all() {
     return known.values();
   }

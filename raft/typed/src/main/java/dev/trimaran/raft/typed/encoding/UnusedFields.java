@@ -12,7 +12,6 @@ import java.util.stream.Collectors;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
-import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.ObjectWriteContext;
 
 /**
@@ -24,19 +23,19 @@ import tools.jackson.core.ObjectWriteContext;
  * omit a field that it does not know only if the field still has that value, because the newer
  * version then recreates it exactly.
  */
-final class UnusedFields extends ObjectReadContext.Base {
+final class UnusedFields {
 
   private static final int MAX_EMPTY_CHARACTERS = 500;
 
   /** Matches an empty value, and an object whose values are all empty. */
   private static final Pattern EMPTY =
-      Pattern.compile("(?:[{},]|\"[^\"]+\":|\\[]|null|false|0|\"(?:0|0\\.0|PT0S)?\")++");
+      Pattern.compile("(?:[{},]|\"[^\"]+\":|\\[]|null|false|0(?:\\.0)?|\"(?:0|0\\.0|PT0S)?\")++");
 
   /** The error for each omitted field and its value, in case the trailer does not list them. */
   private final Map<Map.Entry<String, String>, RuntimeException> omitted = new LinkedHashMap<>();
 
   /** Returns the trailer for a type that consists of the given shapes. It may be empty. */
-  static String trailer(Collection<Shape> shapes) {
+  static String trailer(Collection<Shape> shapes, Output.Form form) {
     Map<String, String> initial = new TreeMap<>();
     for (Shape shape : shapes) {
       if (shape instanceof ObjectShape object && !object.structure().type().isRecord()) {
@@ -44,7 +43,8 @@ final class UnusedFields extends ObjectReadContext.Base {
         object
             .properties()
             .forEach((name, property) ->
-                initial.merge(name, initialText(object, property), (a, b) -> a.equals(b) ? a : ""));
+                initial.merge(
+                    name, initialText(object, property, form), (a, b) -> a.equals(b) ? a : ""));
       }
     }
     initial.values().removeIf(text -> !isEmpty(text));
@@ -55,10 +55,11 @@ final class UnusedFields extends ObjectReadContext.Base {
             .collect(Collectors.joining(",", "\n{", "}"));
   }
 
-  private static String initialText(ObjectShape owner, ObjectShape.Property property) {
+  private static String initialText(
+      ObjectShape owner, ObjectShape.Property property, Output.Form form) {
     try {
-      Object created = owner.structure().create(new HashMap<>());
-      return ValueCodec.canonicalText(property.shape(), Structure.get(property.field(), created));
+      Object created = owner.structure().create(new HashMap<>(), form == Output.Form.CURRENT);
+      return ValueCodec.text(property.shape(), Structure.get(property.field(), created), form);
     } catch (IllegalArgumentException e) {
       return ""; // The class is unusable, which matters only once the state contains an instance.
     }
@@ -98,7 +99,7 @@ final class UnusedFields extends ObjectReadContext.Base {
     JsonGenerator out = ValueCodec.JSON.createGenerator(ObjectWriteContext.empty(), text);
     for (int tokens = 0; tokens < MAX_EMPTY_CHARACTERS; tokens++) {
       in.nextToken();
-      out.copyCurrentEvent(in);
+      Input.copyToken(in, out);
       if (out.streamWriteContext().inRoot()) {
         out.close();
         return Map.entry(name, text.toString());
