@@ -19,6 +19,7 @@
     <module>packaging/bom</module>
     <module>testing/test-support</module>
     <module>platform/base</module>
+    <module>platform/json</module>
     <module>platform/pki</module>
     <module>platform/io</module>
     <module>platform/simulation</module>

@@ -51,6 +51,11 @@
       </dependency>
       <dependency>
         <groupId>dev.trimaran</groupId>
+        <artifactId>trimaran-json</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimaran</groupId>
         <artifactId>trimaran-pki</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -3,6 +3,7 @@ open module dev.trimaran.client {
   requires transitive dev.trimaran.events.toolkit.remote;
   requires transitive dev.trimaran.raft.client;
   requires com.github.benmanes.caffeine;
+  requires dev.trimaran.json;
   requires io.grpc.netty;
   requires org.slf4j;
   requires tools.jackson.databind;

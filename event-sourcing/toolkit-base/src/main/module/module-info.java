@@ -1,6 +1,7 @@
 /** Deciders, read models, process managers and snapshots for event-sourced applications. */
 open module dev.trimaran.events.toolkit {
   requires transitive dev.trimaran.base;
+  requires transitive dev.trimaran.json;
   requires transitive java.sql;
   requires transitive tools.jackson.databind;
 

@@ -20,6 +20,7 @@ final class ImportArrows {
       Map.ofEntries(
           Map.entry("base", Set.of()),
           Map.entry("testsupport", Set.of()),
+          Map.entry("json", Set.of("base")),
           Map.entry("pki", Set.of("base")),
           Map.entry("io", Set.of("base")),
           Map.entry("io.loopback", Set.of()),
@@ -50,13 +51,14 @@ final class ImportArrows {
                   "events.node",
                   "events.toolkit",
                   "events.toolkit.remote")),
-          Map.entry("events.toolkit", Set.of("base")),
+          Map.entry("events.toolkit", Set.of("json", "base")),
           Map.entry("events.toolkit.remote", Set.of("base", "events.client", "events.toolkit")),
-          Map.entry("events.testkit", Set.of("base", "events.toolkit")),
+          Map.entry("events.testkit", Set.of("json", "base", "events.toolkit")),
           Map.entry("events.examples", Set.of("events.toolkit", "events.testkit")),
           Map.entry(
               "spring",
               Set.of(
+                  "json",
                   "base",
                   "client",
                   "embedded",
@@ -81,6 +83,7 @@ final class ImportArrows {
           Map.entry(
               "client",
               Set.of(
+                  "json",
                   "base",
                   "raft.client",
                   "events.client",

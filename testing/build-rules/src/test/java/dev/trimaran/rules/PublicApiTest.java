@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -69,10 +70,15 @@ class PublicApiTest {
     return outer.lookingAt() && !released.contains(outer.group(1).replace('.', '/') + ".class");
   }
 
-  /** Breaking changes that a later release shipped. Reverting them would break its users. */
+  /** Breaking changes that a later release made. Reverting them would break its users. */
   private static List<String> shippedBreaks(String release) throws IOException {
-    Path file = RELEASED.resolve(release).resolve("broken-by-0.2.0.txt");
-    return Files.exists(file) ? Files.readAllLines(file) : List.of();
+    List<String> breaks = new ArrayList<>();
+    try (var files = Files.newDirectoryStream(RELEASED.resolve(release), "broken-by-*.txt")) {
+      for (Path file : files) {
+        breaks.addAll(Files.readAllLines(file));
+      }
+    }
+    return breaks;
   }
 
   /** The starter rejects unknown properties, so losing one stops applications from starting. */

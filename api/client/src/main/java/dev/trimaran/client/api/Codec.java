@@ -9,9 +9,8 @@ import java.util.function.Function;
  * Creates {@linkplain dev.trimaran.base.value.Codec codecs}, for maps and for both kinds of cache.
  *
  * <p>For Kotlin classes, the default codec uses {@code tools.jackson.module:jackson-module-kotlin}
- * if it is present. With the module, a property that a stored value lacks gets its default, and
- * values can contain value classes, {@code Pair}, lazy properties and names such as {@code
- * isActive}.
+ * if it is present. With the module, values can contain value classes, {@code Pair}, lazy
+ * properties and names such as {@code isActive}.
  *
  * <p>Keys, and values that do not need the module, have the same JSON with and without it. Other
  * values can be misread without the module, so add it to every instance before you store them.
@@ -28,11 +27,16 @@ public interface Codec<T> extends dev.trimaran.base.value.Codec<T> {
 
   /**
    * Returns the default codec of a class. Strings are stored as UTF-8, byte arrays unchanged, UUIDs
-   * and enum constants as plain text, and everything else, including numbers, as JSON. Unknown JSON
-   * properties are ignored. No class is ever loaded by a name in the data.
+   * and enum constants as plain text, and everything else, including numbers, as JSON. No class is
+   * ever loaded by a name in the data.
    *
    * <p>A value that would not be read back equal is rejected with the code {@code CANNOT_ENCODE},
    * unless {@code transient} or one of Jackson's annotations asks for the difference.
+   *
+   * <p>A field that a stored value lacks gets its default, and an unknown field is ignored. Both
+   * together fail with the code {@code CANNOT_DECODE}, as does a value that the field's type cannot
+   * hold exactly. Declare a renamed field with {@code @JsonAlias("oldName")}, and a dropped field
+   * with {@code @JsonIgnoreProperties("oldName")} on the class.
    */
   static <T> Codec<T> of(Class<T> type) {
     return of((Type) type);

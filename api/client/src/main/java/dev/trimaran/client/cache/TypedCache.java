@@ -120,18 +120,50 @@ final class TypedCache<K, V> implements DistributedCache<K, V> {
     Objects.requireNonNull(loader, "loader");
     // A key that could collide is rejected even if the other key's value is cached.
     Key checked = newKey(key);
-    return lookup(checked)
-        .orElseGet(() -> decodeLoaded(checked, load(key, checked, expiry, loader)::getOrLoad));
+    try {
+      Optional<V> cached = lookup(checked);
+      if (cached.isPresent()) {
+        return cached.get();
+      }
+    } catch (RuntimeException e) {
+      // Any failure that is not the client's own comes from the application's codec.
+      if (e instanceof TrimaranException own && !own.code().equals(Codecs.CANNOT_DECODE)) {
+        throw e;
+      }
+    }
+    return decodeLoaded(key, checked, load(key, checked, expiry, loader)::getOrLoad, loader);
+  }
+
+  /**
+   * Replaces an entry that this instance cannot read, as after a change of the value's class. If
+   * another version stores its entry first, the loader's result is returned without being cached.
+   */
+  private V decodeLoaded(
+      K key, Key checked, Supplier<byte[]> load, Function<? super K, ? extends V> loader) {
+    V value = readable(loadValue(checked, load));
+    if (value == null) {
+      entries.write("DEL", checked, NONE, NONE);
+      value = readable(loadValue(checked, load));
+    }
+    return value != null ? value : values.decode(encode(loader.apply(key)));
+  }
+
+  private @Nullable V readable(byte[] entry) {
+    try {
+      return values.decode(entry);
+    } catch (RuntimeException e) {
+      return null;
+    }
   }
 
   /** Removes a reservation, because the server grants no lease for a key that exists. */
-  private V decodeLoaded(Key key, Supplier<byte[]> load) {
+  private byte[] loadValue(Key key, Supplier<byte[]> load) {
     byte[] entry = load.get();
     while (!isValue(entry)) {
       entries.write("DEL", key, NONE, NONE);
       entry = load.get();
     }
-    return values.decode(entry);
+    return entry;
   }
 
   @Override
@@ -145,7 +177,7 @@ final class TypedCache<K, V> implements DistributedCache<K, V> {
     }
     Key checked = newKey(key);
     List<?> expiry = List.of("PX", millis(ttl), "SOFT", millis(softTtl));
-    return decodeLoaded(checked, load(key, checked, expiry, loader)::getOrRefresh);
+    return decodeLoaded(key, checked, load(key, checked, expiry, loader)::getOrRefresh, loader);
   }
 
   private Load load(K key, Key checked, List<?> expiry, Function<? super K, ? extends V> loader) {

@@ -5,12 +5,22 @@ import org.jspecify.annotations.Nullable;
 
 /** Encodes for a purpose. Only the default codecs distinguish the purposes; others are trusted. */
 public final class Codecs {
+  /** The code of the failure of a default codec to read stored bytes. */
+  public static final String CANNOT_DECODE = "CANNOT_DECODE";
+
   private Codecs() {}
 
-  /** Encodes without checks, so that any entry of release 0.4.0 can be read and removed. */
+  /** Encodes a key without checks, so that any entry of release 0.4.0 can be read and removed. */
   public static <T> byte[] forLookup(Codec<T> codec, T value) {
     return codec instanceof Encoding.Source source
         ? source.encoding().encodeUnchecked(value, Encoding::write)
+        : codec.encode(value);
+  }
+
+  /** Encodes a value that is only compared with a stored one. */
+  public static <T> byte[] forComparison(Codec<T> codec, T value) {
+    return codec instanceof Encoding.Source source
+        ? source.encoding().encodeUnchecked(value, Encoding::writeValue)
         : codec.encode(value);
   }
 

@@ -2,9 +2,8 @@ package dev.trimaran.client.codec;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.trimaran.base.reflect.Comparison;
-import dev.trimaran.base.reflect.Difference;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.json.ValueException;
 import java.lang.reflect.Type;
 import java.util.function.BiFunction;
 
@@ -29,9 +28,10 @@ public abstract class Encoding {
   /** Returns the class of the values, or its wrapper class. */
   abstract Class<?> valueClass();
 
-  abstract byte[] write(Object value);
+  /** Writes a key. Its bytes are the same in every release. */
+  abstract byte[] write(Object key);
 
-  /** Like {@link #write}, for a value to store. Unlike a key, it can have a choice of formats. */
+  /** Writes a value for a comparison with stored bytes, even if it could not be stored. */
   byte[] writeValue(Object value) {
     return write(value);
   }
@@ -41,19 +41,9 @@ public abstract class Encoding {
   /** Rejects a value that would not be read back equal from its bytes. */
   public void checkValue(Object value, byte[] bytes) {}
 
-  final void checkCopy(Object value, byte[] bytes, Comparison.Rules rules) {
-    Difference difference;
-    try {
-      difference = Comparison.between(value, read(bytes), rules);
-    } catch (RuntimeException e) {
-      throw cannotEncode(e);
-    }
-    if (difference != null) {
-      throw cannotEncode(
-          difference.toString(),
-          "declare its exact class or a sealed interface, make the field visible to Jackson,"
-              + " mark it transient if it need not be stored, or use your own Codec");
-    }
+  /** Returns whether a change of the class can make it miss a key that was stored earlier. */
+  boolean canKeysChange() {
+    return true;
   }
 
   /** Rejects a key whose bytes could also be those of another key. */
@@ -70,10 +60,8 @@ public abstract class Encoding {
   }
 
   /** Encodes a value that is about to be stored. */
-  public final byte[] encode(Object value) {
-    byte[] bytes = encodeUnchecked(value, Encoding::writeValue);
-    checkValue(value, bytes);
-    return bytes;
+  public byte[] encode(Object value) {
+    return encodeUnchecked(value, Encoding::write);
   }
 
   final byte[] encodeUnchecked(Object value, BiFunction<Encoding, Object, byte[]> writer) {
@@ -86,6 +74,10 @@ public abstract class Encoding {
   }
 
   final TrimaranException cannotEncode(RuntimeException cause) {
+    if (cause instanceof ValueException value) {
+      return cannotEncode(value.reason(), value.advice() + ", or use your own Codec")
+          .causedBy(cause);
+    }
     return cannotEncode(
             String.valueOf(cause.getMessage()),
             "use records and sealed interfaces, classes that Jackson can write and read, or your own Codec")
@@ -102,10 +94,12 @@ public abstract class Encoding {
       return requireNonNull(read(bytes), "it is null");
     } catch (RuntimeException e) {
       throw TrimaranException.wrongState(
-              "CANNOT_DECODE",
+              Codecs.CANNOT_DECODE,
               "the stored data is not a " + type.getTypeName() + ": " + e.getMessage(),
-              "declare the type that was written, or upgrade this instance"
-                  + " if a newer version wrote the entry")
+              e instanceof ValueException value && value.isPossibleRename()
+                  ? "add that declaration, or upgrade this instance if a newer version wrote the entry"
+                  : "declare the type that was written, or upgrade this instance"
+                      + " if a newer version wrote the entry")
           .causedBy(e);
     }
   }

@@ -1,8 +1,13 @@
 package dev.trimaran.client.codec;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.trimaran.base.reflect.ClassFields;
 import dev.trimaran.base.reflect.Comparison;
+import dev.trimaran.json.KotlinClasses;
+import dev.trimaran.json.Notation;
 import java.lang.reflect.Field;
+import java.lang.reflect.Type;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +75,7 @@ final class KeyCheck {
       }
       Object content = ClassFields.get(field, value);
       JavaType declared =
-          StoredJson.MAPPER
+          Notation.keyWriter()
               .getTypeFactory()
               .resolveMemberType(
                   field.getGenericType(),
@@ -94,7 +99,9 @@ final class KeyCheck {
 
   private static boolean decodes(@Nullable Object value, JavaType type, String json) {
     try {
-      return Comparison.between(value, StoredJson.MAPPER.readValue(json, type), BY_EQUALS) == null;
+      Type declared = type.hasGenericTypes() || type.isArrayType() ? type : type.getRawClass();
+      Object copy = Notation.ENTRIES.checked().codec(declared).decode(json.getBytes(UTF_8));
+      return Comparison.between(value, copy, BY_EQUALS) == null;
     } catch (RuntimeException e) {
       return false;
     }

@@ -3,7 +3,7 @@ package dev.trimaran.client.codec;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.base.codec.Utf8;
-import java.lang.reflect.Array;
+import dev.trimaran.base.reflect.ClassFields;
 import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.Map;
@@ -34,15 +34,13 @@ final class PlainEncoding extends Encoding {
       return null;
     }
     Function<String, Object> parser =
-        declared.isEnum() ? name -> constant(declared, name) : PARSERS.get(boxed(declared));
+        declared.isEnum()
+            ? name -> constant(declared, name)
+            : PARSERS.get(ClassFields.boxed(declared));
     if (parser != null) {
-      return new PlainEncoding(boxed(declared), bytes -> parser.apply(string(bytes)));
+      return new PlainEncoding(ClassFields.boxed(declared), bytes -> parser.apply(string(bytes)));
     }
     return declared == byte[].class ? new PlainEncoding(declared, byte[]::clone) : null;
-  }
-
-  static Class<?> boxed(Class<?> type) {
-    return type.isPrimitive() ? Array.get(Array.newInstance(type, 1), 0).getClass() : type;
   }
 
   private static Object constant(Class<?> type, String name) {
@@ -70,6 +68,11 @@ final class PlainEncoding extends Encoding {
     return value instanceof byte[] bytes
         ? bytes.clone()
         : Utf8.encode(value instanceof Enum<?> constant ? constant.name() : value.toString());
+  }
+
+  @Override
+  boolean canKeysChange() {
+    return type != String.class && type != byte[].class && !valueClass().isEnum();
   }
 
   @Override

@@ -5,6 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.trimaran.base.reflect.ClassFields;
 import dev.trimaran.base.reflect.Comparison;
+import dev.trimaran.json.JacksonChoices;
+import dev.trimaran.json.Notation;
+import dev.trimaran.json.ValueException;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Map;
@@ -22,22 +25,20 @@ final class UnknownFields {
   private final Encoding encoding;
 
   /** The properties that name a subtype. A value of another subtype inherits no properties. */
-  private final Set<String> typeProperties = new HashSet<>(Set.of(SealedTypes.TYPE_PROPERTY));
+  private final Set<String> typeProperties = new HashSet<>(Set.of(Notation.ENTRIES.typeProperty()));
 
   private UnknownFields(Encoding encoding) {
     this.encoding = encoding;
     for (Class<?> type : ClassFields.reachableFrom(encoding.type)) {
-      Stream.concat(JacksonChoices.onClass(type), JacksonChoices.onMembers(type))
+      JacksonChoices.allOf(type)
           .filter(JsonTypeInfo.class::isInstance)
           .forEach(info -> typeProperties.add(((JsonTypeInfo) info).property()));
     }
   }
 
-  static byte[] keep(Encoding encoding, byte[] stored, byte[] next) {
-    byte[] known = encoding.encodeUnchecked(encoding.decode(stored), Encoding::writeValue);
-    return Arrays.equals(known, stored)
-        ? next
-        : new UnknownFields(encoding).merge(text(stored), text(known), text(next)).getBytes(UTF_8);
+  /** Returns {@code next} with the properties that {@code stored} has and {@code known} lacks. */
+  static byte[] keep(Encoding encoding, byte[] stored, byte[] known, byte[] next) {
+    return new UnknownFields(encoding).merge(text(stored), text(known), text(next)).getBytes(UTF_8);
   }
 
   private static String text(byte[] json) {
@@ -93,13 +94,12 @@ final class UnknownFields {
   private boolean readsAs(String merged, String next) {
     try {
       Object expected = encoding.read(next.getBytes(UTF_8));
-      return Comparison.between(
-                  expected, encoding.read(merged.getBytes(UTF_8)), Comparison.Rules.DEFAULT)
-              == null
-          || Arrays.equals(
-              encoding.write(expected), encoding.write(encoding.read(merged.getBytes(UTF_8))));
-    } catch (RuntimeException e) {
-      return false;
+      Object actual = encoding.read(merged.getBytes(UTF_8));
+      return Comparison.between(expected, actual, Comparison.Rules.DEFAULT) == null
+          || Arrays.equals(encoding.writeValue(expected), encoding.writeValue(actual));
+    } catch (ValueException e) {
+      // The update has omitted an empty field. Failing later reads is better than losing data.
+      return e.isPossibleRename();
     }
   }
 }

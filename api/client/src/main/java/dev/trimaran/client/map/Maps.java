@@ -29,6 +29,7 @@ public final class Maps {
   /** The latest registration of each key. */
   final Map<ByteString, SessionEntry> registrations = new ConcurrentHashMap<>();
 
+  final KeyClasses keyClasses;
   final Turns turns = new Turns();
 
   /** The first listings of new watches, with the prefixes of their maps. */
@@ -41,6 +42,7 @@ public final class Maps {
     this.session = session;
     this.workers = workers;
     this.namespace = namespace;
+    this.keyClasses = new KeyClasses(store);
   }
 
   public <K, V> DistributedMap<K, V> map(String name, Codec<K> keys, Codec<V> values) {

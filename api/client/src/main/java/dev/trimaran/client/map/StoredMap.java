@@ -9,6 +9,7 @@ import dev.trimaran.client.api.MapChange;
 import dev.trimaran.client.api.MapWatch;
 import dev.trimaran.client.api.Registration;
 import dev.trimaran.client.codec.Codecs;
+import dev.trimaran.client.codec.KeyChanges;
 import dev.trimaran.client.kv.Requests;
 import dev.trimaran.raft.client.etcd.DeleteRangeRequest;
 import dev.trimaran.raft.client.etcd.RequestOp;
@@ -29,16 +30,33 @@ final class StoredMap<K, V> implements DistributedMap<K, V> {
   private final Maps maps;
   private final MapLayout<K, V> layout;
   private final Writer writer;
+  private final @Nullable KeyChanges keyChanges;
 
   StoredMap(Maps maps, MapLayout<K, V> layout, Writer writer) {
     this.maps = maps;
     this.layout = layout;
     this.writer = writer;
+    this.keyChanges = KeyChanges.of(layout.keys()).orElse(null);
+  }
+
+  private ByteString find(K key, boolean isWrite) {
+    return checked(key, layout.encodeKey(key), isWrite);
+  }
+
+  private ByteString newKey(K key) {
+    return checked(key, layout.encodeNewKey(key), true);
+  }
+
+  private ByteString checked(K key, ByteString name, boolean isWrite) {
+    if (keyChanges != null) {
+      maps.keyClasses.check(layout.prefix(), keyChanges, key, name, isWrite);
+    }
+    return name;
   }
 
   @Override
   public Optional<V> get(K key) {
-    return writer.read(layout.encodeKey(key)).map(layout::decodeValue);
+    return writer.read(find(key, false)).map(layout::decodeValue);
   }
 
   @Override
@@ -47,7 +65,7 @@ final class StoredMap<K, V> implements DistributedMap<K, V> {
   }
 
   private RequestOp putting(K key, V value) {
-    return Requests.put(layout.encodeNewKey(key), layout.encodeValue(value), 0);
+    return Requests.put(newKey(key), layout.encodeValue(value), 0);
   }
 
   private RequestOp updating(K key, Optional<KeyValue> current, V value) {
@@ -68,7 +86,7 @@ final class StoredMap<K, V> implements DistributedMap<K, V> {
     Objects.requireNonNull(value, "value");
     Predicate<Optional<KeyValue>> isExpected = hasValue(expected);
     return writer.update(
-        layout.encodeKey(key),
+        find(key, true),
         current ->
             isExpected.test(current)
                 ? new Writer.Step<>(Optional.of(updating(key, current, value)), true)
@@ -77,12 +95,12 @@ final class StoredMap<K, V> implements DistributedMap<K, V> {
 
   @Override
   public boolean remove(K key) {
-    return writeIf(key, Optional::isPresent, Requests.delete(layout.encodeKey(key)));
+    return writeIf(key, Optional::isPresent, Requests.delete(find(key, true)));
   }
 
   @Override
   public boolean remove(K key, V expected) {
-    return writeIf(key, hasValue(expected), Requests.delete(layout.encodeKey(key)));
+    return writeIf(key, hasValue(expected), Requests.delete(find(key, true)));
   }
 
   /**
@@ -91,7 +109,7 @@ final class StoredMap<K, V> implements DistributedMap<K, V> {
   private Predicate<Optional<KeyValue>> hasValue(V expected) {
     ByteString bytes =
         ByteString.copyFrom(
-            Codecs.forLookup(layout.values(), Objects.requireNonNull(expected, "expected")));
+            Codecs.forComparison(layout.values(), Objects.requireNonNull(expected, "expected")));
     return current ->
         current
             .filter(entry ->
@@ -126,13 +144,13 @@ final class StoredMap<K, V> implements DistributedMap<K, V> {
   /** Decodes the previous value before the write, so that a failure to decode it has no effect. */
   private Optional<V> getAndWrite(K key, Function<Optional<KeyValue>, Optional<RequestOp>> write) {
     return writer.update(
-        layout.encodeKey(key),
+        find(key, true),
         current -> new Writer.Step<>(write.apply(current), current.map(layout::decodeValue)));
   }
 
   private boolean writeIf(K key, Predicate<Optional<KeyValue>> condition, RequestOp write) {
     return writer.update(
-        layout.encodeKey(key),
+        find(key, true),
         current ->
             condition.test(current)
                 ? new Writer.Step<>(Optional.of(write), true)
@@ -142,7 +160,7 @@ final class StoredMap<K, V> implements DistributedMap<K, V> {
   @Override
   public Optional<V> compute(K key, BiFunction<? super K, @Nullable V, @Nullable V> function) {
     return writer.change(
-        layout.encodeKey(key),
+        find(key, true),
         current -> {
           Optional<V> next =
               Optional.ofNullable(
@@ -191,7 +209,7 @@ final class StoredMap<K, V> implements DistributedMap<K, V> {
 
   @Override
   public Registration register(K key, V value) {
-    return SessionEntry.register(maps, writer, layout.encodeNewKey(key), layout.encodeValue(value));
+    return SessionEntry.register(maps, writer, newKey(key), layout.encodeValue(value));
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.trimaran.client.map;
 
 import com.google.protobuf.ByteString;
 import dev.trimaran.client.api.LocalCopy;
+import dev.trimaran.client.codec.KeyChanges;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.raft.client.mvcc.KeyValue;
 import java.time.Duration;
@@ -10,6 +11,7 @@ import java.util.AbstractSet;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -26,6 +28,9 @@ final class WatchedCopy<K, V> implements LocalCopy<K, V> {
   private final MapLayout<K, V> layout;
   private final Map<ByteString, KeyValue> entries = new ConcurrentHashMap<>();
   private final RunningWatch watch;
+
+  /** Whether a miss has been checked for a change of the {@linkplain KeyClasses key's class}. */
+  private volatile boolean areKeysChecked;
 
   WatchedCopy(Maps maps, MapLayout<K, V> layout) {
     this.layout = layout;
@@ -68,7 +73,15 @@ final class WatchedCopy<K, V> implements LocalCopy<K, V> {
 
   @Override
   public Optional<V> get(K key) {
-    return Optional.ofNullable(current().get(layout.encodeKey(key))).map(layout::decodeValue);
+    ByteString name = layout.encodeKey(key);
+    KeyValue entry = current().get(name);
+    if (entry == null && !areKeysChecked) {
+      List<ByteString> sample = entries.keySet().stream().limit(KeyClasses.SAMPLED_KEYS).toList();
+      KeyChanges.of(layout.keys())
+          .ifPresent(changes -> KeyClasses.compare(layout.prefix(), changes, key, name, sample));
+      areKeysChecked = !sample.isEmpty();
+    }
+    return Optional.ofNullable(entry).map(layout::decodeValue);
   }
 
   @Override

@@ -52,8 +52,11 @@ class CodecTest {
 
   @Test
   void readsJsonWithMoreOrFewerFields() {
-    assertThat(Codec.of(Invoice.class).decode("{\"customer\":\"Ada\",\"tax\":1}".getBytes(UTF_8)))
+    Codec<Invoice> codec = Codec.of(Invoice.class);
+    assertThat(codec.decode("{\"customer\":\"Ada\"}".getBytes(UTF_8)))
         .isEqualTo(new Invoice("Ada", 0));
+    assertThat(codec.decode("{\"customer\":\"Ada\",\"cents\":2,\"tax\":1}".getBytes(UTF_8)))
+        .isEqualTo(new Invoice("Ada", 2));
   }
 
   @Test

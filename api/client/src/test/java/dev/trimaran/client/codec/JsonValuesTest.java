@@ -11,6 +11,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.trimaran.client.api.Codec;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.json.ClosedTypes;
+import dev.trimaran.json.Notation;
 import dev.trimaran.testsupport.Seeds;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -131,7 +133,7 @@ class JsonValuesTest {
           Loose.class, new Loose(Map.of("a", 1)), new Loose(Map.of("a", value)), "Loose.extras[a]");
     }
     var scores = new TreeSet<>(List.of(1, 2));
-    assertRejected(Ranked.class, new Ranked(scores), new Ranked(scores.reversed()), "order");
+    assertRejected(Ranked.class, new Ranked(scores), new Ranked(scores.reversed()), "comparator");
     assertRejected(
         Stamped.class,
         new Stamped(new Date(1)),
@@ -139,7 +141,7 @@ class JsonValuesTest {
         "Stamped.at");
     assertRejected(Bag.class, new Bag(List.of("a")), new Bag(Set.of("a")), "Bag.items");
     assertRejected(Doubled.class, null, new Doubled(1), "Doubled.size");
-    assertRejected(Clamped.class, new Clamped(1), new Clamped(10), "Clamped.size");
+    assertThat(json(Clamped.class, new Clamped(10))).isEqualTo("{'size':10}");
     var labels = new Labels();
     labels.owner = "ann";
     assertRejected(Labels.class, new Labels(), labels, "Labels.owner");
@@ -164,7 +166,7 @@ class JsonValuesTest {
                     "a",
                     "b",
                     List.of(),
-                    StoredJson.MAPPER.createArrayNode().add(1L),
+                    Notation.ENTRIES.mapper().createArrayNode().add(1L),
                     LocalTime.of(1, 2, 3))))
         .isEqualTo("{'name':'a','notes':[1],'seen':'01:02'}");
     var walk = new Walk("a", BigDecimal.ONE);
@@ -181,7 +183,7 @@ class JsonValuesTest {
   @Test
   @Tag("seeded")
   void typesExemptFromTheRoundTripCheckSurviveARoundTrip() {
-    assertThat(ClosedTypes.contains(Route.class)).isTrue();
+    assertThat(ClosedTypes.isExact(Route.class)).isTrue();
     Codec<Route> codec = Codec.of(Route.class);
     Seeds.forEach(
         300,

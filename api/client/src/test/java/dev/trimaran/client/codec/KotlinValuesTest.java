@@ -7,10 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.client.api.Codec;
 import java.lang.reflect.Type;
-import java.net.URL;
-import java.net.URLClassLoader;
-import java.util.Map;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,15 +16,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Uses the values in the resource {@code kotlin/Samples.kt}. */
 @Tag("slow")
 class KotlinValuesTest {
-  @AutoClose
-  private static final URLClassLoader SAMPLES =
-      new URLClassLoader(
-          new URL[] {KotlinValuesTest.class.getResource("/kotlin/samples.jar")},
-          KotlinValuesTest.class.getClassLoader());
-
-  private static Object sample(String name) throws Exception {
-    var all = (Map<?, ?>) SAMPLES.loadClass("samples.SamplesKt").getField("all").get(null);
-    return requireNonNull(all.get(name));
+  private static Object sample(String name) {
+    return requireNonNull(MapSamples.KOTLIN.get(name));
   }
 
   private static Codec<Object> codec(String name) throws Exception {

@@ -21,6 +21,9 @@ import java.util.TreeSet;
  */
 final class MapSamples {
 
+  /** Jackson's Kotlin module cannot use two classes of one name, so all tests share these. */
+  static final Map<?, ?> KOTLIN = kotlin();
+
   static final Map<String, Object> ALL = create();
 
   private MapSamples() {}
@@ -96,7 +99,7 @@ final class MapSamples {
     all.put(
         "withoutParameterNames",
         ParameterNames.newInstanceWithout(ImmutableInvoice.class, "R1", 171, List.of("tea")));
-    kotlin().forEach((name, value) -> all.put("kotlin_" + name, value));
+    KOTLIN.forEach((name, value) -> all.put("kotlin_" + name, value));
     all.remove("kotlin_token"); // Its JSON is random.
     return all;
   }

@@ -2,7 +2,7 @@ package dev.trimaran.spring.cache;
 
 import dev.trimaran.base.codec.Utf8;
 import dev.trimaran.base.reflect.ClassFields;
-import dev.trimaran.client.codec.ClosedTypes;
+import dev.trimaran.json.ClosedTypes;
 import dev.trimaran.spring.graph.DataClasses;
 import java.lang.reflect.Field;
 import java.lang.reflect.ParameterizedType;
@@ -27,13 +27,13 @@ final class PlainData {
       return type instanceof ParameterizedType generic && isContainer(generic, value);
     }
     if (declared.isPrimitive()) {
-      return ClosedTypes.contains(declared);
+      return ClosedTypes.isExact(declared);
     }
     if (value != null && value.getClass() != declared) {
       return false;
     }
     if (isScalar(declared)) {
-      return ClosedTypes.contains(declared);
+      return ClosedTypes.isExact(declared);
     }
     return DataClasses.contains(declared) && (value == null || fieldsMatch(value));
   }

@@ -2,6 +2,7 @@ package dev.trimaran.events.testkit;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.trimaran.events.toolkit.serialization.PlainJson;
+import dev.trimaran.json.Notation;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -66,7 +67,7 @@ final class EarlierMappers {
   }
 
   private static boolean isFromToolkit(Object part) {
-    return part.getClass().getPackageName().equals(PlainJson.class.getPackageName());
+    return part.getClass().getPackageName().equals(Notation.class.getPackageName());
   }
 
   /**

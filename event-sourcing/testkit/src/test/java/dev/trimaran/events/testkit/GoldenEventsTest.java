@@ -58,7 +58,7 @@ class GoldenEventsTest {
     assertThatThrownBy(
             () -> golden(JsonEvents.of(Second.Opened.class)).check(new Second.Opened("ada")))
         .hasMessageContaining("the sample is written as {\"owner\":\"ada\"}, but version 1 has")
-        .hasMessageContaining("this event is read as [{\"Opened\":{\"owner\":null}}], but ");
+        .hasMessageContaining("lacks owner and has the unknown field name");
   }
 
   @Test

@@ -77,6 +77,9 @@ class PlainClassesTest {
 
     @Override
     public int hashCode() {
+      if (hashCode == 0) {
+        hashCode = name.hashCode();
+      }
       return hashCode;
     }
   }
@@ -156,7 +159,7 @@ class PlainClassesTest {
   void aFieldThatWouldChangeIsRejectedAlthoughEqualsOmitsIt() {
     assertThatThrownBy(() -> store.append("a", ExpectedRevision.ANY, List.of(new Loose())))
         .isInstanceOf(SerializationException.class)
-        .hasMessageStartingWith("Loose.value was the Instant");
+        .hasMessageStartingWith("Loose.value is a java.time.Instant");
     store.append("a", ExpectedRevision.ANY, List.of(new Deposited(1)));
     assertThat(
             store
@@ -169,7 +172,7 @@ class PlainClassesTest {
   void anEventOmitsItsCachesAndItsIgnoredFields() {
     var event = new Cached();
     event.name = "ada";
-    event.hashCode = 7;
+    assertThat(event.hashCode()).isNotZero();
     event.password = "secret";
     event.calls = 1;
     store.append("a", ExpectedRevision.ANY, List.of(event));

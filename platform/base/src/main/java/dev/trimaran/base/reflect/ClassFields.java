@@ -1,5 +1,6 @@
 package dev.trimaran.base.reflect;
 
+import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
 import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.Modifier;
@@ -62,6 +63,11 @@ public record ClassFields(List<Field> all, boolean isAccessible, Class<?> jdkBas
   public static boolean isJdk(Class<?> type) {
     ClassLoader loader = type.getClassLoader();
     return loader == null || loader.equals(ClassLoader.getPlatformClassLoader());
+  }
+
+  /** Returns the wrapper class of a primitive type, or else the class itself. */
+  public static Class<?> boxed(Class<?> type) {
+    return MethodType.methodType(type).wrap().returnType();
   }
 
   public static boolean overridesEquals(Class<?> type) {

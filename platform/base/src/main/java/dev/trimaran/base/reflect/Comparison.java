@@ -45,9 +45,9 @@ public final class Comparison {
       return Modifier.isTransient(field.getModifiers());
     }
 
-    /** Returns whether a sorted or linked set or map must keep its order. */
-    default boolean comparesOrder() {
-      return true;
+    /** Like {@link #ignores(Object, Field)}, for a rule that also depends on the copy. */
+    default boolean ignores(Object written, Object read, Field field) {
+      return ignores(written, field);
     }
 
     /** Returns the object to compare in place of a proxy or a wrapper. */
@@ -191,7 +191,7 @@ public final class Comparison {
 
   private @Nullable Difference fields(Object written, Object read) {
     for (Field field : ClassFields.of(written.getClass()).all()) {
-      if (!rules.ignores(written, field)) {
+      if (!rules.ignores(written, read, field)) {
         Difference found = compare(ClassFields.get(field, written), ClassFields.get(field, read));
         if (found != null) {
           return found.inside("." + field.getName());
@@ -221,7 +221,7 @@ public final class Comparison {
             inAnyOrder(first.subList(i, first.size()), second.subList(i, first.size()));
         return unmatched != null
             ? unmatched
-            : unless(!rules.comparesOrder() || !Containers.isOrdered(written), written, read);
+            : unless(!Containers.isOrdered(written), written, read);
       }
       found = found != null ? found : compare(first.get(i).value, second.get(i).value);
       if (found != null) {

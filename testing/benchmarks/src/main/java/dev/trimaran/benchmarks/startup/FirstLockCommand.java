@@ -23,6 +23,7 @@ public final class FirstLockCommand extends NewJvmCommand {
           "api/embedded",
           "api/client",
           "platform/base",
+          "platform/json",
           "raft/client",
           "event-sourcing/client",
           "event-sourcing/toolkit",

@@ -13,6 +13,7 @@ import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.serialization.SerializationException;
+import dev.trimaran.events.toolkit.serialization.ValueMapper;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +64,7 @@ final class DeadlineSnapshots {
   record Draft(String stream, long revision, OwnWrites.Write start) {}
 
   private static final JsonEvents JSON =
-      JsonEvents.of(Start.class, Part.class)
+      ValueMapper.ownRecords(Start.class, Part.class)
           .named(Start.class, "TrimaranDeadlinesStart")
           .named(Part.class, "TrimaranDeadlines");
 

@@ -8,6 +8,7 @@ import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
+import dev.trimaran.events.toolkit.serialization.ValueMapper;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -34,7 +35,8 @@ record FinishedSteps(long before, long deliveredBefore, Map<String, Failure> stu
   record Failure(long position, @Nullable UUID input, boolean isSettled) {}
 
   private static final JsonEvents JSON =
-      JsonEvents.of(FinishedSteps.class).named(FinishedSteps.class, "TrimaranFinishedSteps");
+      ValueMapper.ownRecords(FinishedSteps.class)
+          .named(FinishedSteps.class, "TrimaranFinishedSteps");
 
   static final FinishedSteps NONE = new FinishedSteps(-1, -1, Map.of());
 

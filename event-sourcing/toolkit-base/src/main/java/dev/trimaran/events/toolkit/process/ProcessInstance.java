@@ -152,7 +152,7 @@ final class ProcessInstance<S, E> {
     }
     Map<String, String> types = new TreeMap<>();
     for (Object value : values) {
-      ProposedEvent written = json.writerOf(value).write(new UUID(0, 0), value, EventContext.NONE);
+      ProposedEvent written = json.writer().write(new UUID(0, 0), value, EventContext.NONE);
       String subject = SubjectMetadata.subjectOfNew(written.metadata());
       if (subject != null) {
         types.putIfAbsent(subject, written.type());

@@ -16,6 +16,7 @@ import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.log.StreamAppend;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.serialization.Shredded;
+import dev.trimaran.events.toolkit.serialization.ValueMapper;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -87,7 +88,7 @@ final class StepLog {
   private static final String OUTLINE = "outline";
 
   private static final JsonEvents JSON =
-      JsonEvents.of(ProcessStep.class)
+      ValueMapper.ownRecords(ProcessStep.class)
           .tagged(ProcessStep.class, step -> List.of("process:" + step.definition()));
 
   private final EventLog log;

@@ -13,6 +13,7 @@ import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.log.StreamAppend;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
+import dev.trimaran.events.toolkit.serialization.ValueMapper;
 import dev.trimaran.events.toolkit.worker.FailureText;
 import dev.trimaran.events.toolkit.worker.core.MissedPrefix;
 import dev.trimaran.events.toolkit.worker.core.Obstacle;
@@ -88,7 +89,7 @@ record WorkerLog(EventLog log, Kind kind, String name) {
   private static final int MAX_ANNOUNCEMENTS = 1_000;
 
   private static final JsonEvents JSON =
-      JsonEvents.of(
+      ValueMapper.ownRecords(
               ProcessProgress.class,
               State.class,
               Request.class,

@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit.serialization;
 
 import dev.trimaran.events.toolkit.log.RecordedEvent;
+import dev.trimaran.json.ExactTree;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -31,7 +32,7 @@ public final class CurrentForms {
   public CurrentForms(JsonEvents events) {
     this.events = events;
     this.upcasters = events.upcasters();
-    this.mapper = events.valueMapper().mapper();
+    this.mapper = events.valueMapper().writer();
   }
 
   /**

@@ -2,14 +2,15 @@ package dev.trimaran.events.toolkit.serialization;
 
 import dev.trimaran.events.toolkit.context.EventContext;
 import dev.trimaran.events.toolkit.limits.SubjectMetadata;
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Converts an {@link EventContext} (correlation id, causation id and trace context) to and from an
@@ -33,8 +34,8 @@ final class EventMetadata {
   private static final String VERSION = "schemaVersion";
 
   /**
-   * The metadata field for the name of the Java class that was serialized. It is used to detect
-   * events that another application wrote under the same type name.
+   * The metadata field for the name of the Java class that was serialized. It shows in the error
+   * for an event that another application wrote under the same type name.
    */
   private static final String CLASS = "javaClass";
 
@@ -47,18 +48,22 @@ final class EventMetadata {
       int version,
       Class<?> event,
       @Nullable String subject) {
-    ObjectNode metadata = mapper.createObjectNode();
-    metadata.put(CORRELATION, context.correlationId().orElse(id.toString()));
-    context.causationId().ifPresent(value -> metadata.put(CAUSATION, value));
-    context.traceParent().ifPresent(value -> metadata.put(TRACE_PARENT, value));
-    if (version > 1) {
-      metadata.put(VERSION, version);
+    var bytes = new ByteArrayOutputStream(128);
+    try (JsonGenerator json = mapper.createGenerator(bytes)) {
+      json.writeStartObject();
+      json.writeStringProperty(CORRELATION, context.correlationId().orElseGet(id::toString));
+      context.causationId().ifPresent(value -> json.writeStringProperty(CAUSATION, value));
+      context.traceParent().ifPresent(value -> json.writeStringProperty(TRACE_PARENT, value));
+      if (version > 1) {
+        json.writeNumberProperty(VERSION, version);
+      }
+      json.writeStringProperty(CLASS, event.getName());
+      if (subject != null) {
+        json.writeStringProperty(SubjectMetadata.SUBJECT, subject);
+      }
+      json.writeEndObject();
     }
-    metadata.put(CLASS, event.getName());
-    if (subject != null) {
-      metadata.put(SubjectMetadata.SUBJECT, subject);
-    }
-    return mapper.writeValueAsBytes(metadata);
+    return bytes.toByteArray();
   }
 
   /**
@@ -78,15 +83,6 @@ final class EventMetadata {
       return 1;
     }
     return Math.max(1, parse(mapper, metadata).path(VERSION).asInt(1));
-  }
-
-  /**
-   * Returns whether the event was serialized from this class. Searches the text instead of parsing
-   * it.
-   */
-  static boolean hasClass(byte[] metadata, Class<?> event) {
-    String written = "\"" + CLASS + "\":\"" + event.getName() + "\"";
-    return new String(metadata, StandardCharsets.UTF_8).contains(written);
   }
 
   /** Returns the name of the class that the event was serialized from, or null if it is unknown. */

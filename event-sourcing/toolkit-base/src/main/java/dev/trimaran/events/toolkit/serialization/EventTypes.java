@@ -1,7 +1,6 @@
 package dev.trimaran.events.toolkit.serialization;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,9 +12,6 @@ final class EventTypes {
 
   private final Map<String, Class<?>> classes = new LinkedHashMap<>();
   private final Map<Class<?>, String> names = new LinkedHashMap<>();
-
-  /** The classes whose values always survive a JSON round trip unchanged. */
-  private final Set<Class<?>> exact = new HashSet<>();
 
   /**
    * Describes two classes with the same type name, or is null. Only a lookup reports this, because
@@ -57,17 +53,7 @@ final class EventTypes {
               .formatted(other.getName(), event.getName(), name);
     }
     names.put(event, name);
-    if (ExactTypes.areExact(event)) {
-      exact.add(event);
-    }
-  }
-
-  /**
-   * Returns whether every value of the class survives a JSON round trip unchanged. If the result is
-   * false, each value must be checked when it is written.
-   */
-  boolean isExact(Class<?> event) {
-    return exact.contains(event);
+    ExactTypes.requireReadable(event);
   }
 
   private static List<Class<?>> concreteClasses(Class<?> eventClass) {
@@ -91,6 +77,11 @@ final class EventTypes {
     if (duplicate != null) {
       throw new SerializationException(duplicate);
     }
+  }
+
+  /** Returns the registered type names. */
+  Set<String> names() {
+    return classes.keySet();
   }
 
   /** Returns the class for a type name, or null if the name is unknown. */

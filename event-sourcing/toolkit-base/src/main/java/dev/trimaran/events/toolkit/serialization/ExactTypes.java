@@ -1,5 +1,7 @@
 package dev.trimaran.events.toolkit.serialization;
 
+import dev.trimaran.json.Notation;
+import dev.trimaran.json.PlainTypes;
 import java.io.File;
 import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.ParameterizedType;
@@ -89,16 +91,9 @@ final class ExactTypes {
     this.event = event;
   }
 
-  /**
-   * Returns true if every value of the class survives a round trip, or false if that depends on the
-   * value.
-   *
-   * @throws SerializationException if no value of the class can be read back
-   */
-  static boolean areExact(Class<?> event) {
-    var components = new ExactTypes(event);
-    components.visit(event, event.getSimpleName());
-    return components.exact;
+  /** Throws a {@link SerializationException} if no value of the class can be read back. */
+  static void requireReadable(Class<?> event) {
+    new ExactTypes(event).visit(event, event.getSimpleName());
   }
 
   /** Implements {@link PlainJson#wasExact}. */
@@ -136,7 +131,7 @@ final class ExactTypes {
         !INEXACT_IN_VERSION_1.contains(type) && !(type.isEnum() && hasAmbiguousConstants(type));
     if (type.isRecord()) {
       for (RecordComponent component : type.getRecordComponents()) {
-        exactInVersion1 &= !component.getName().equals(PlainTypes.KIND_FIELD);
+        exactInVersion1 &= !component.getName().equals(Notation.EVENTS.typeProperty());
         visit(component.getGenericType(), type.getSimpleName() + "." + component.getName());
       }
     } else if (PlainTypes.hasKindField(type)) {

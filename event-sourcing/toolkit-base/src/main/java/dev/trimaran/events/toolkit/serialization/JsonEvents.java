@@ -5,14 +5,14 @@ import dev.trimaran.events.toolkit.context.EventContext;
 import dev.trimaran.events.toolkit.log.ContentType;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
+import dev.trimaran.json.ExactTree;
+import dev.trimaran.json.ValueException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -38,17 +38,17 @@ import tools.jackson.databind.node.ObjectNode;
  * version each time they are read. Instances are immutable, and each configuration method returns a
  * modified copy.
  *
- * <p>Numbers, {@code java.time} types, enums, {@code Optional}, records, sealed types, collections
- * and maps are read back exactly as written. A write is rejected if a value would be read back
- * differently, which can happen with a component of type {@code Object}. Methods such as {@code
- * getTotal()} are ignored unless annotated with {@code JsonProperty}. JDK types use Jackson's
- * notation. If several applications share a store, use {@link #named} to give their event types
- * distinct names.
+ * <p>An event is read as it was written, or the operation fails. Numbers, {@code java.time} types,
+ * enums, {@code Optional}, records, sealed types, collections, maps, plain Java classes and Kotlin
+ * classes are supported. A write is rejected if a value would be read back differently, which can
+ * happen with a component of type {@code Object}. A record's methods, such as {@code getTotal()},
+ * are ignored unless annotated with {@code JsonProperty}. JDK types use Jackson's notation.
  *
- * <p>An event can also be a plain Java class or a Kotlin class. It stores its public fields, its
- * getters, and each private field that has a constructor parameter or an accessor of the same name.
- * These are read back as written, even if they are final or inherited. Jackson's Kotlin module is
- * used if the application has it.
+ * <p>A field that an older event lacks gets its default. If the event also has an unknown field,
+ * the read fails, because a field may have been renamed. Declare a rename with {@link #changed} or
+ * {@code @JsonAlias("oldName")}, and a dropped field with {@code @JsonIgnoreProperties("oldName")}
+ * on the class. If several applications share a store, use {@link #named} to give their event types
+ * distinct names.
  */
 public final class JsonEvents implements EventSerializer {
 
@@ -64,9 +64,6 @@ public final class JsonEvents implements EventSerializer {
   private final Map<Class<?>, Function<Object, @Nullable String>> subjects;
   private final Upcasters upcasters;
   private final boolean strict;
-
-  /** Caches the JSON field names of each event class, for use by {@link #checkOwnEvent}. */
-  private final Map<Class<?>, Fields> fields = new ConcurrentHashMap<>();
 
   private volatile @Nullable Map<String, String> conversions;
 
@@ -179,20 +176,11 @@ public final class JsonEvents implements EventSerializer {
    * Returns a copy that uses a custom Jackson mapper. To keep the default JSON format, derive the
    * custom mapper from {@code mapper().rebuild()}.
    *
-   * <p>The mapper writes all events. It writes a snapshot, or a command or fact of a process, only
-   * if the default mapper cannot store that value, so that release 0.7.0 can read the others. Each
-   * value is read with the mapper that wrote it.
+   * <p>The mapper writes all events and snapshots, and the commands and facts of processes. A
+   * snapshot, command or fact that the default mapper wrote earlier is still read with that mapper.
    */
   public JsonEvents with(JsonMapper customMapper) {
-    return with(new ValueMapper(customMapper, false));
-  }
-
-  /**
-   * Like {@link #with}, but the mapper also writes all snapshots, commands and facts. Release 0.7.0
-   * cannot read those, so call this method only once no instance runs that release.
-   */
-  public JsonEvents writingAllValuesWith(JsonMapper customMapper) {
-    return with(new ValueMapper(customMapper, true));
+    return with(ValueMapper.of(customMapper));
   }
 
   JsonEvents with(ValueMapper custom) {
@@ -348,9 +336,11 @@ public final class JsonEvents implements EventSerializer {
 
   private Encoded encode(Object value) {
     String type = types.nameOf(value.getClass());
-    byte[] data = values.mapper().writeValueAsBytes(value);
-    if (!types.isExact(value.getClass())) {
-      checkRoundTrip(value, data);
+    byte[] data;
+    try {
+      data = values.write(value);
+    } catch (ValueException e) {
+      throw new SerializationException(String.valueOf(e.getMessage()), e);
     }
     OldForm old = upcasters.oldForm(type);
     return old == null
@@ -381,29 +371,9 @@ public final class JsonEvents implements EventSerializer {
     }
   }
 
-  /** Rejects an event that would not be read back unchanged. */
-  private void checkRoundTrip(Object event, byte[] data) {
-    String difference;
-    try {
-      difference = values.difference(event, values.read(data, event.getClass()));
-    } catch (JacksonException e) {
-      throw new SerializationException(
-          "%s can be written as JSON but not read back: %s%s"
-              .formatted(
-                  event.getClass().getName(),
-                  e.getOriginalMessage(),
-                  KotlinSupport.advice(event.getClass())),
-          e);
-    }
-    if (difference != null) {
-      throw new SerializationException(
-          "%s: give that component a more specific type, such as a record or a sealed interface%s"
-              .formatted(difference, KotlinSupport.advice(event.getClass())));
-    }
-  }
-
   @Override
   public List<Object> read(RecordedEvent event) {
+    var _ = conversions(); // Rejects an upcaster for an unknown type.
     String type = upcasters.currentName(event.type());
     if (upcasters.isRemoved(type) || isToolkitRecord(event)) {
       return List.of();
@@ -415,22 +385,46 @@ public final class JsonEvents implements EventSerializer {
     int version = EventMetadata.version(mapper, event.event().metadata());
     try {
       if (version >= upcasters.version(type)) {
-        Class<?> eventClass = eventClass(location(event), type, version);
-        if (eventClass == null) {
-          return List.of();
-        }
-        checkOwnEvent(event, eventClass, null);
-        return List.of(values.read(data, eventClass));
+        Class<?> eventClass = eventClass(event, type, version);
+        return eventClass == null ? List.of() : List.of(values.read(data, eventClass));
       }
       if (ExactTree.parse(mapper, data) instanceof ObjectNode fields) {
         return upcast(event, new VersionedEvent(type, version, fields));
       }
       throw new SerializationException(location(event) + " is not a JSON object");
-    } catch (JacksonException e) {
-      throw new SerializationException(
-          "%s cannot be read as %s: %s".formatted(location(event), type, e.getOriginalMessage()),
-          e);
+    } catch (JacksonException | ValueException e) {
+      throw unreadable(event, type, e);
     }
+  }
+
+  /**
+   * Explains a failure to read an event, or a value that is stored elsewhere if the event is null.
+   */
+  private SerializationException unreadable(
+      @Nullable RecordedEvent event, String type, RuntimeException cause) {
+    String reason =
+        cause instanceof JacksonException jackson
+            ? jackson.getOriginalMessage()
+            : cause.getMessage();
+    String advice = "";
+    if (cause instanceof ValueException changed) {
+      advice =
+          "; or convert the old form with JsonEvents.changed(\"%s\", %s, data -> ...)"
+              .formatted(type, version(type));
+      String writer =
+          event == null ? null : EventMetadata.classOf(mapper, event.event().metadata());
+      Class<?> own = types.classOf(type);
+      if (changed.isPossibleRename()
+          && event != null
+          && own != null
+          && !own.getName().equals(writer)) {
+        advice +=
+            "; if another application%s uses the same type name, give yours another with JsonEvents.named"
+                .formatted(writer == null ? "" : " (" + writer + ")");
+      }
+    }
+    return new SerializationException(
+        "%s cannot be read as %s: %s%s".formatted(location(event), type, reason, advice), cause);
   }
 
   /** A query for all events also returns the toolkit's checkpoints, steps and snapshots. */
@@ -454,65 +448,27 @@ public final class JsonEvents implements EventSerializer {
   List<Object> upcast(@Nullable RecordedEvent recorded, VersionedEvent event) {
     List<Object> upcast = new ArrayList<>();
     for (VersionedEvent current : upcasters.upcast(event)) {
-      String location = recorded == null ? "a stored value" : location(recorded);
-      Class<?> eventClass = eventClass(location, current.type(), current.version());
+      Class<?> eventClass = eventClass(recorded, current.type(), current.version());
       if (eventClass != null) {
-        if (recorded != null) {
-          checkOwnEvent(recorded, eventClass, Set.copyOf(current.data().propertyNames()));
-        }
         boolean isWrapped = recorded == null && current.data().has(WRAPPED);
-        upcast.add(
-            values.read(isWrapped ? current.data().get(WRAPPED) : current.data(), eventClass));
+        JsonNode data = isWrapped ? current.data().get(WRAPPED) : current.data();
+        try {
+          upcast.add(values.read(data, eventClass));
+        } catch (ValueException e) {
+          throw unreadable(recorded, current.type(), e);
+        }
       }
     }
     return upcast;
   }
 
-  /**
-   * Rejects an event that appears to belong to another application. Two applications that share a
-   * store can have different records with the same simple name, and therefore the same type name.
-   * An event is accepted if the record has all its fields, or if a rename declares it to be this
-   * application's own.
-   *
-   * @param present the event's fields after upcasting, or null to use the fields of the stored data
-   */
-  private void checkOwnEvent(
-      RecordedEvent event, Class<?> eventClass, @Nullable Set<String> present) {
-    byte[] metadata = event.event().metadata();
-    if (EventMetadata.hasClass(metadata, eventClass)
-        || !upcasters.currentName(event.type()).equals(event.type())) {
-      return;
-    }
-    String writer = EventMetadata.classOf(mapper, metadata);
-    Set<String> presentFields =
-        present == null ? Fields.present(mapper, event.event().data()) : present;
-    String missing =
-        fields
-            .computeIfAbsent(eventClass, unused -> Fields.of(values.mapper(), eventClass))
-            .missing(presentFields, writer != null);
-    if (missing != null) {
-      throw new SerializationException(
-"""
-%s cannot be read as %s because it lacks %s and has %s: another application may use the \
-same type name%s. Give your event a different name with JsonEvents.named or, if this is an \
-older version of your event, supply the missing fields with JsonEvents.changed\
-"""
-              .formatted(
-                  location(event),
-                  eventClass.getName(),
-                  missing,
-                  presentFields,
-                  writer == null ? "" : " (" + writer + ")"));
-    }
-  }
-
   /** Returns the class for a type, or null if events of that type are skipped. */
-  private @Nullable Class<?> eventClass(String location, String type, int version) {
+  private @Nullable Class<?> eventClass(@Nullable RecordedEvent event, String type, int version) {
     Class<?> eventClass = types.classOf(type);
     if (eventClass == null && strict) {
       throw new SerializationException(
           "%s has the unknown type %s: register its class, or declare it as renamed or removed"
-              .formatted(location, type));
+              .formatted(location(event), type));
     }
     if (eventClass != null && version > upcasters.version(type)) {
       throw new SerializationException(
@@ -520,7 +476,7 @@ older version of your event, supply the missing fields with JsonEvents.changed\
               Locale.ROOT,
               "%s is a %s of version %d, but the latest known version is %d: it was written by a"
                   + " newer application",
-              location,
+              location(event),
               type,
               version,
               upcasters.version(type)));
@@ -546,15 +502,14 @@ older version of your event, supply the missing fields with JsonEvents.changed\
     try {
       return upcast(null, stored);
     } catch (JacksonException e) {
-      throw new SerializationException(
-          "a stored value cannot be read as %s: %s"
-              .formatted(stored.type(), e.getOriginalMessage()),
-          e);
+      throw unreadable(null, stored.type(), e);
     }
   }
 
-  static String location(RecordedEvent event) {
-    return String.format(Locale.ROOT, "event %d of %s", event.revision(), event.stream());
+  static String location(@Nullable RecordedEvent event) {
+    return event == null
+        ? "a stored value"
+        : String.format(Locale.ROOT, "event %d of %s", event.revision(), event.stream());
   }
 
   @Override

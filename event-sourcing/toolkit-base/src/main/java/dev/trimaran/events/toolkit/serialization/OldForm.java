@@ -1,5 +1,6 @@
 package dev.trimaran.events.toolkit.serialization;
 
+import dev.trimaran.json.ExactTree;
 import java.util.List;
 import java.util.function.Consumer;
 import tools.jackson.databind.json.JsonMapper;

@@ -1,14 +1,7 @@
 package dev.trimaran.events.toolkit.serialization;
 
-import dev.trimaran.base.reflect.JacksonVersion;
-import dev.trimaran.base.reflect.TypeCaches;
+import dev.trimaran.json.Notation;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.StreamReadConstraints;
-import tools.jackson.core.json.JsonFactory;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.cfg.DateTimeFeature;
-import tools.jackson.databind.cfg.PackageVersion;
-import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -18,32 +11,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class PlainJson {
 
-  /**
-   * The maximum number of digits in a JSON number. It is as large as the size limit of an event, so
-   * that any stored number can be read.
-   */
-  private static final int MAX_DIGITS = 1 << 24;
-
-  static {
-    JacksonVersion.check(
-        JacksonAnnotationIntrospector.class, PackageVersion.VERSION.getMinorVersion());
-  }
-
-  public static final JsonMapper MAPPER =
-      JsonMapper.builder(
-              JsonFactory.builder()
-                  .streamReadConstraints(
-                      StreamReadConstraints.builder().maxNumberLength(MAX_DIGITS).build())
-                  .build())
-          .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-          .disable(
-              DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE,
-              DateTimeFeature.NORMALIZE_DESERIALIZED_ZONE_ID)
-          .enable(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID)
-          .annotationIntrospector(new PlainTypes())
-          .accessorNaming(new RecordNames())
-          .addModule(new ExactValues())
-          .build();
+  public static final JsonMapper MAPPER = Notation.EVENTS.mapper();
 
   /**
    * The version of {@link #MAPPER}'s settings. The version is part of the names of snapshot
@@ -52,10 +20,6 @@ public final class PlainJson {
    * merely written in a different notation.
    */
   public static final int VERSION = 2;
-
-  static {
-    TypeCaches.register(MAPPER::clearCaches);
-  }
 
   private PlainJson() {}
 

@@ -4,17 +4,14 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * Converts the commands and facts in a process's steps. Each value is read with the mapper that
- * wrote it; see {@link ValueMapper#isNeededFor}.
+ * Converts the commands and facts in a process's steps. The application's mapper writes them,
+ * unless the definition sets its own. Each value is read with the mapper that wrote it.
  *
  * @hidden for the toolkit's own packages
  */
 public final class ProcessValues {
 
-  /**
-   * Precedes the type name of a value that the application's mapper wrote. Release 0.7.0 does not
-   * know such a type, so it cannot misread the value.
-   */
+  /** Precedes the type name of a value that the application's mapper wrote. */
   private static final String MAPPED = "mapped:";
 
   private final JsonEvents own;
@@ -33,18 +30,14 @@ public final class ProcessValues {
     var unused = own.conversions(); // Throws if two classes have the same type name.
   }
 
-  /** Returns the serializer that writes a value. */
-  public JsonEvents writerOf(Object value) {
-    boolean hasOwnMapper = !own.mapper().equals(PlainJson.MAPPER);
-    return !hasOwnMapper && mapped.valueMapper().isNeededFor(value, value.getClass())
-        ? mapped
-        : own;
+  /** Returns the serializer that writes new values. */
+  public JsonEvents writer() {
+    return own.mapper().equals(PlainJson.MAPPER) ? mapped : own;
   }
 
   public VersionedEvent toJson(Object value) {
-    JsonEvents writer = writerOf(value);
-    VersionedEvent json = writer.toJson(value);
-    return writer.equals(own) ? json : withType(MAPPED + json.type(), json);
+    VersionedEvent json = writer().toJson(value);
+    return writer().equals(own) ? json : withType(MAPPED + json.type(), json);
   }
 
   public List<Object> fromJson(VersionedEvent stored) {

@@ -219,6 +219,7 @@ final class Upcasters {
   /** Implements {@link EventSerializer#conversions}. The texts are a stored format. */
   Map<String, String> describe(EventTypes types) {
     types.requireUniqueNames();
+    requireUsedResults(types);
     Set<String> declared = new HashSet<>(steps.keySet());
     declared.addAll(renamed.keySet());
     declared.addAll(removed);
@@ -237,6 +238,27 @@ final class Upcasters {
       }
     }
     return Map.copyOf(described);
+  }
+
+  /** Rejects an upcaster whose results no class reads, which is usually a misspelled type. */
+  private void requireUsedResults(EventTypes types) {
+    // A serializer without classes converts JSON for SQL projections.
+    if (types.names().isEmpty()) {
+      return;
+    }
+    steps.forEach((type, chain) -> {
+      for (String result : chain.getLast().into()) {
+        String name = currentName(result);
+        if (types.classOf(name) == null && !isRemoved(result) && !isSplitIntoOthers(name)) {
+          throw new SerializationException(
+              """
+              an upcaster is declared for the unknown type %1$s; the registered types are %2$s: \
+              correct the name, register its class, or declare renamed("%1$s", ...) or removed("%1$s")\
+              """
+                  .formatted(name, types.names()));
+        }
+      }
+    });
   }
 
   /** Adds the current name and version of a type, and of all types into which it is split. */

@@ -27,6 +27,8 @@ import tools.jackson.databind.JsonNode;
  * @param anyType whether the state may also include other types, to which no conversion applied
  * @param versions the current versions of event types, if above 1
  * @param archives the keys under which replaced snapshots of the stream were preserved
+ * @param exact whether the writer compared all fields and the order of all collections, which
+ *     releases before 0.9.0 did not
  */
 record Provenance(
     long from,
@@ -35,7 +37,8 @@ record Provenance(
     Map<String, String> conversions,
     boolean anyType,
     Map<String, Integer> versions,
-    Set<String> archives) {
+    Set<String> archives,
+    boolean exact) {
 
   static final String FIELD = "snapshot";
   private static final String ERASED = "$erased:";

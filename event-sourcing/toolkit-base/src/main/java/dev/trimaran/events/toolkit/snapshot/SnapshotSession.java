@@ -107,7 +107,7 @@ public final class SnapshotSession<S> {
     readHead();
     StoredSnapshot newest = head;
     Snapshot<S> snapshot = newest == null ? null : decode(newest);
-    if (newest != null && snapshot != null && isCurrent(newest)) {
+    if (newest != null && snapshot != null && isCurrent(newest) && isExact(newest)) {
       Page page = readFromLastEvent(snapshot);
       if (page != null && (newest.provenance() != null || firstRevision() == 0)) {
         inherit(newest);
@@ -148,7 +148,7 @@ public final class SnapshotSession<S> {
   }
 
   private @Nullable Start<S> rebuild(StoredSnapshot stored, Page page) {
-    Snapshot<S> snapshot = isCurrent(stored) ? decode(stored) : null;
+    Snapshot<S> snapshot = isCurrent(stored) && isExact(stored) ? decode(stored) : null;
     if (snapshot == null) {
       return replay(page);
     }
@@ -340,7 +340,8 @@ public final class SnapshotSession<S> {
             conversions,
             anyType,
             Provenance.versions(events, types),
-            archives);
+            archives,
+            true);
     boolean advances = head == null || (head.revision() >= 0 && head.revision() < last.revision());
     var replacement =
         new SnapshotStore.Replacement(
@@ -414,6 +415,14 @@ public final class SnapshotSession<S> {
     return stored.provenance() == null
         ? events.conversions().isEmpty()
         : differences(stored).isEmpty();
+  }
+
+  /** A snapshot that may have lost a field or an order is used only if it is the only copy. */
+  private boolean isExact(StoredSnapshot stored) {
+    Provenance provenance = stored.provenance();
+    return provenance == null
+        || provenance.exact()
+        || (kind != null && StateSchema.isPlain(kind.type()));
   }
 
   private Set<String> differences(StoredSnapshot stored) {

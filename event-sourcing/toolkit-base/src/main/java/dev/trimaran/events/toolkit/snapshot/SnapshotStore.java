@@ -16,13 +16,13 @@ import dev.trimaran.events.toolkit.log.StreamAppend;
 import dev.trimaran.events.toolkit.serialization.PlainJson;
 import dev.trimaran.events.toolkit.serialization.Subject;
 import dev.trimaran.events.toolkit.serialization.ValueMapper;
+import dev.trimaran.json.ValueException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -150,8 +150,8 @@ public final class SnapshotStore {
     }
     try {
       return stored.with((S) saved.json().read(kind.type(), mapper));
-    } catch (JacksonException e) {
-      logFailure("the snapshot in " + name + " is damaged: " + e.getMessage());
+    } catch (ValueException e) {
+      logFailure("the snapshot in " + name + " cannot be read: " + e.getMessage());
       return null;
     }
   }

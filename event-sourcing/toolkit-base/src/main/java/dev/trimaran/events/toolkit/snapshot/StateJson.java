@@ -1,11 +1,14 @@
 package dev.trimaran.events.toolkit.snapshot;
 
-import dev.trimaran.base.Checks;
+import dev.trimaran.events.toolkit.serialization.PlainJson;
 import dev.trimaran.events.toolkit.serialization.ValueMapper;
+import dev.trimaran.json.ExactTree;
+import dev.trimaran.json.JsonCodec;
+import dev.trimaran.json.JsonValues;
+import dev.trimaran.json.ValueException;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -18,32 +21,38 @@ record StateJson(JsonNode tree, int format) {
   /** Converts a state, and throws if the state would not be read back unchanged. */
   static StateJson of(Object state, Class<?> type, ValueMapper application) {
     int format =
-        application.forStates().isNeededFor(state, type)
-            ? StoredSnapshot.MAPPED_FORMAT
-            : StoredSnapshot.FORMAT;
-    ValueMapper mapper = mapperOf(format, application);
-    JsonNode tree = mapper.write(state, type);
-    String difference = mapper.difference(state, mapper.read(tree, type));
-    Checks.argument(difference == null, "a snapshot would change the state: " + difference);
-    return new StateJson(tree, format);
+        application.equals(ValueMapper.DEFAULT)
+            ? StoredSnapshot.FORMAT
+            : StoredSnapshot.MAPPED_FORMAT;
+    return new StateJson(parse(application.forStates().codec(type).encode(state)), format);
   }
 
-  private static ValueMapper mapperOf(int format, ValueMapper application) {
+  private static JsonNode parse(byte[] json) {
+    return ExactTree.parse(PlainJson.MAPPER, json);
+  }
+
+  private JsonValues values(ValueMapper application) {
     return (format == StoredSnapshot.MAPPED_FORMAT ? application : ValueMapper.DEFAULT).forStates();
   }
 
+  /** Reads the state, or throws a {@link ValueException}. */
+  @SuppressWarnings("unchecked") // The codec reads this type or its wrapper class.
   <T> T read(Class<T> type, ValueMapper application) {
-    return mapperOf(format, application).read(tree, type);
+    return (T) values(application).codec(type).decode(tree);
   }
 
   /** Returns whether the JSON has exactly the fields that would be written for its state today. */
   boolean matches(Class<?> type, ValueMapper application) {
     try {
-      JsonNode today = mapperOf(format, application).write(read(type, application), type);
-      return paths(tree, "", new HashSet<>()).equals(paths(today, "", new HashSet<>()));
-    } catch (JacksonException e) {
+      JsonCodec codec = values(application).codec(type);
+      return codec.formsOf(codec.decode(tree)).anyMatch(today -> hasSamePaths(parse(today)));
+    } catch (ValueException e) {
       return false;
     }
+  }
+
+  private boolean hasSamePaths(JsonNode other) {
+    return paths(tree, "", new HashSet<>()).equals(paths(other, "", new HashSet<>()));
   }
 
   private static Set<String> paths(JsonNode node, String path, Set<String> found) {

@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit.snapshot;
 
 import dev.trimaran.base.reflect.ClassFields;
+import dev.trimaran.json.ClosedTypes;
 import java.lang.reflect.Field;
 import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.Modifier;
@@ -49,6 +50,13 @@ final class StateSchema {
     return ClassFields.reachableFrom(state).stream()
         .filter(type -> isPlainClass(type) && !type.isSealed() && !type.isArray())
         .anyMatch(type -> Modifier.isAbstract(type.getModifiers()));
+  }
+
+  /**
+   * Returns whether a state consists of records, lists, maps and scalars, which every release kept.
+   */
+  static boolean isPlain(Class<?> state) {
+    return ClosedTypes.isExact(state) && !ClassFields.reachableFrom(state).contains(Set.class);
   }
 
   private static boolean isPlainClass(Class<?> type) {

@@ -1,8 +1,8 @@
 package dev.trimaran.events.toolkit.snapshot;
 
 import dev.trimaran.events.toolkit.serialization.ValueMapper;
+import dev.trimaran.json.ValueException;
 import java.util.Set;
-import tools.jackson.core.JacksonException;
 
 /**
  * A snapshot that cannot be used as it is, and cannot be rebuilt because its events are gone. See
@@ -79,7 +79,8 @@ public final class UnusableSnapshot {
 
   /**
    * Reads the saved state as the current state type, as a record with the old components, or as a
-   * {@code JsonNode}. A component that the snapshot lacks is null, empty or 0.
+   * {@code JsonNode}. A component that the snapshot lacks has its default. If the snapshot also has
+   * a component that the type lacks, name that component in {@code @JsonIgnoreProperties}.
    *
    * @throws UnusableSnapshotException if the state is erased or damaged, or does not fit the type
    */
@@ -90,11 +91,15 @@ public final class UnusableSnapshot {
     }
     try {
       return saved.json().read(type, mapper);
-    } catch (JacksonException e) {
+    } catch (ValueException e) {
       // Jackson's message may quote personal data, and workers store the messages of failures.
       throw new UnusableSnapshotException(
-          "the snapshot in %s, with the fields %s, does not fit %s: read it as a JsonNode"
-              .formatted(stored.event().stream(), saved.state().propertyNames(), type.getName()));
+          "the snapshot in %s, with the fields %s, does not fit %s: %sread it as a JsonNode"
+              .formatted(
+                  stored.event().stream(),
+                  saved.state().propertyNames(),
+                  type.getName(),
+                  e.isPossibleRename() ? e.getMessage() + "; or " : ""));
     }
   }
 

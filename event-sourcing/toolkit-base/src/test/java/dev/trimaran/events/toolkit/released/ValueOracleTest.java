@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvFileSource;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -99,11 +99,13 @@ class ValueOracleTest {
   @MethodSource("samples")
   void aValueIsReadWithTheMapperThatWroteIt(ValuePlace place, String name) {
     JsonEvents renaming = events(name).with(RENAMING);
-    JsonEvents everywhere = events(name).writingAllValuesWith(RENAMING);
-    check(place, name, renaming, everywhere);
-    assertThat(place.write(EventStore.over(log, everywhere), name + "2", sample(name))).isTrue();
-    assertCopies(
-        place.read(EventStore.over(log, renaming), name + "2", sample(name)), sample(name));
+    check(place, name, renaming, renaming);
+    if (place != ValuePlace.EVENT) {
+      assertThat(place.write(EventStore.over(log, events(name)), name + "2", sample(name)))
+          .isTrue();
+      assertCopies(
+          place.read(EventStore.over(log, renaming), name + "2", sample(name)), sample(name));
+    }
   }
 
   @ParameterizedTest
@@ -120,8 +122,8 @@ class ValueOracleTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"record,true", "javaInherited,false", "kotlin_defaults,false"})
-  void onlyASnapshotOfRecordsFromRelease070IsUsedWhileItsEventsExist(String name, boolean isUsed)
+  @ValueSource(strings = {"record", "javaInherited", "kotlin_defaults"})
+  void aSnapshotOfRelease070WithASetOrAClassIsNotUsedWhileItsEventsExist(String name)
       throws IOException {
     Object state =
         EventStore.over(ReleasedData.log("f93007c", "values.jsonl"), events(name))
@@ -129,7 +131,7 @@ class ValueOracleTest {
             .state(
                 "state-" + name,
                 Decider.of(sample(name), (c, s) -> List.of(), (s, e) -> "replayed"));
-    assertThat(state).isInstanceOf(isUsed ? sample(name).getClass() : String.class);
+    assertThat(state).isEqualTo("replayed");
   }
 
   /** The mapper of release 0.7.0 is still {@link PlainJson#MAPPER}. */
@@ -148,12 +150,11 @@ class ValueOracleTest {
   }
 
   @Test
-  void aRenamingMapperChangesStepsAndSnapshotsOnlyOnRequest() {
+  void theApplicationsMapperWritesStepsAndSnapshots() {
     JsonEvents events = events("record");
     for (ValuePlace place : List.of(ValuePlace.SNAPSHOT, ValuePlace.PROCESS)) {
-      place.write(EventStore.over(log, events.with(RENAMING)), "a", sample("record"));
-      place.write(
-          EventStore.over(log, events.writingAllValuesWith(RENAMING)), "b", sample("record"));
+      place.write(EventStore.over(log, events), "a", sample("record"));
+      place.write(EventStore.over(log, events.with(RENAMING)), "b", sample("record"));
     }
     assertThat(stored("process:a-1")).contains("\"price\"").doesNotContain("PRICE");
     assertThat(stored("process:b-1")).contains("PRICE").doesNotContain("\"price\"");

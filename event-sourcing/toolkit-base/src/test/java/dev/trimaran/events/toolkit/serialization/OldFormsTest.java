@@ -64,7 +64,7 @@ class OldFormsTest {
     var dollars = new Quoted(2, "USD");
     assertThatThrownBy(() -> write(SECOND, dollars))
         .isInstanceOf(SerializationException.class)
-        .hasMessageContainingAll("Priced version 1", "currency was the String USD", "stillWriting");
+        .hasMessageContainingAll("Priced version 1", "Quoted.currency", "stillWriting");
     assertThatThrownBy(() -> SECOND.toJson(dollars)).isInstanceOf(SerializationException.class);
     assertThat(read(THIRD)).isEmpty();
   }

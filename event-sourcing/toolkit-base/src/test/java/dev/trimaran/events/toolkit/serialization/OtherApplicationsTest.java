@@ -71,8 +71,8 @@ class OtherApplicationsTest {
             plain("{\"thing\":\"chair\",\"side\":\"left\"}"))) {
       assertThatThrownBy(() -> read(SHOP, other))
           .isInstanceOf(SerializationException.class)
-          .hasMessageStartingWith("event 0 of placed-1 cannot be read as " + Placed.class.getName())
-          .hasMessageContaining("lacks cents")
+          .hasMessageStartingWith("event 0 of placed-1 cannot be read as Placed")
+          .hasMessageContainingAll("lacks", "cents")
           .hasMessageContaining("JsonEvents.named");
     }
     assertThatThrownBy(() -> read(SHOP, written(new Theatre.Placed("chair", "left"))))
@@ -89,16 +89,14 @@ class OtherApplicationsTest {
       strings = {
         "{\"id\":\"1\"}",
         "{\"id\":\"1\",\"cents\":0}",
-        "{\"id\":\"1\",\"cents\":0,\"customer\":null}",
-        "{\"id\":\"1\",\"cents\":0,\"wrapped\":true}",
-        "{\"id\":\"1\",\"wrapped\":true}"
+        "{\"id\":\"1\",\"cents\":0,\"customer\":null}"
       })
   void readsAnOlderEventWithoutTheNewerComponents(String data) {
     assertThat(read(SHOP, plain(data)).getFirst()).hasToString(BARE);
   }
 
   @Test
-  void acceptsMissingComponentsIfTheMetadataNamesTheClass() {
+  void suspectsNoOtherApplicationIfTheMetadataNamesTheClass() {
     ProposedEvent full = written(new Placed("1", 5, "ada", Optional.empty(), null));
     var older =
         new ProposedEvent(
@@ -108,7 +106,9 @@ class OtherApplicationsTest {
             "{\"id\":\"1\",\"size\":3}".getBytes(StandardCharsets.UTF_8),
             full.metadata(),
             List.of());
-    assertThat(read(SHOP, older).getFirst()).hasToString(BARE);
+    assertThatThrownBy(() -> read(SHOP, older))
+        .hasMessageContaining("@JsonIgnoreProperties({\"size\"})")
+        .hasMessageNotContaining("JsonEvents.named");
   }
 
   @Test
@@ -117,10 +117,25 @@ class OtherApplicationsTest {
   }
 
   @Test
-  void readsAnEventWithADeclaredRenameWhateverItsFieldsAre() {
+  void aRenamedTypeDoesNotExcuseRenamedFields() {
     record Put(String id, String shelf) {}
-    assertThat(read(SHOP.renamed("Put", "Placed"), written(new Put("1", "top"))).getFirst())
+    JsonEvents renamed = SHOP.renamed("Put", "Placed");
+    ProposedEvent put = written(new Put("1", "top"));
+    assertThatThrownBy(() -> read(renamed, put)).hasMessageContaining("unknown field shelf");
+    assertThat(read(renamed.changed("Placed", 1, data -> data.remove("shelf")), put).getFirst())
         .hasToString(BARE);
+  }
+
+  @Test
+  void anUpcasterNeedsAClassARenameOrARemoval() {
+    JsonEvents misspelled = SHOP.changed("Plaecd", 1, data -> {});
+    assertThatThrownBy(() -> EventStore.over(new MemoryEventLog(), misspelled))
+        .hasMessageContainingAll("unknown type Plaecd", "[Placed]");
+    assertThatThrownBy(() -> read(misspelled, plain("{}"))).hasMessageContaining("Plaecd");
+    assertThatThrownBy(() -> SHOP.split("Old", 1, List.of("Plaecd"), List::of).conversions())
+        .hasMessageContaining("unknown type Plaecd");
+    assertThat(misspelled.removed("Plaecd").conversions()).containsKey("Plaecd");
+    assertThat(misspelled.renamed("Plaecd", "Placed").conversions()).containsKey("Plaecd");
   }
 
   @Test
