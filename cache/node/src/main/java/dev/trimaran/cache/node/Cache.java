@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -244,16 +245,49 @@ public final class Cache<K, V> implements KeyValueCache<K, V>, AutoCloseable {
     }
     Lifetime lifetime = Lifetime.of(softTtl, ttl);
     byte[] name = keys.encode(key);
-    return directReads.read(database, name, Kind.FRESH_VALUE) instanceof byte[] bytes
-        ? values.decode(bytes)
-        : singleFlight.getOrRefresh(name, lifetime, () -> loader.apply(key));
+    return replacingUnreadable(
+        name,
+        () ->
+            directReads.read(database, name, Kind.FRESH_VALUE) instanceof byte[] bytes
+                ? values.decode(bytes)
+                : singleFlight.getOrRefresh(name, lifetime, () -> loader.apply(key)));
   }
 
   private V load(K key, Optional<Duration> ttl, Function<? super K, ? extends V> loader) {
     Lifetime lifetime = new Lifetime(ttl, Optional.empty());
     byte[] name = keys.encode(key);
-    V cached = read(name).orElse(null);
-    return cached == null ? singleFlight.load(name, lifetime, () -> loader.apply(key)) : cached;
+    return replacingUnreadable(
+        name,
+        () -> {
+          V cached = read(name).orElse(null);
+          return cached == null
+              ? singleFlight.load(name, lifetime, () -> loader.apply(key))
+              : cached;
+        });
+  }
+
+  /** Treats an entry that the codec cannot decode, as after a change of its class, as a miss. */
+  private V replacingUnreadable(byte[] name, Supplier<V> readOrLoad) {
+    try {
+      return readOrLoad.get();
+    } catch (RuntimeException e) {
+      if (!isUnreadable(name)) {
+        throw e;
+      }
+      ReplyReader.integer(execute(DEL, name));
+      return readOrLoad.get();
+    }
+  }
+
+  private boolean isUnreadable(byte[] name) {
+    Optional<byte[]> entry = Optional.empty();
+    try {
+      entry = ReplyReader.bulk(execute(GET, name));
+      entry.ifPresent(values::decode);
+      return false;
+    } catch (RuntimeException e) {
+      return entry.isPresent(); // Otherwise the cache has failed, not the codec.
+    }
   }
 
   /** Stores a value that does not expire. */

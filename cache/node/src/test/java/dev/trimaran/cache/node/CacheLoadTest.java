@@ -59,6 +59,31 @@ final class CacheLoadTest {
     }
   }
 
+  @Test
+  void aLoaderReplacesAnEntryThatTheCodecCannotDecode() throws IOException {
+    var changed =
+        new Codec<String>() {
+          @Override
+          public byte[] encode(String value) {
+            return value.getBytes(UTF_8);
+          }
+
+          @Override
+          public String decode(byte[] bytes) {
+            return Integer.valueOf(new String(bytes, UTF_8)).toString();
+          }
+        };
+    try (Cache<String, String> cache = Cache.start(CacheSettings.of(Codec.strings(), changed))) {
+      cache.put("a", "old");
+      cache.put("b", "old");
+      assertThatThrownBy(() -> cache.get("a")).isInstanceOf(NumberFormatException.class);
+      assertThat(cache.getOrLoad("a", _ -> "1")).isEqualTo("1");
+      assertThat(cache.getOrRefresh("b", Duration.ofHours(1), Duration.ofHours(2), _ -> "2"))
+          .isEqualTo("2");
+      assertThat(cache.get("a")).contains("1");
+    }
+  }
+
   /** Each loader requests the next key, and the last loader requests the first key. */
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3})
