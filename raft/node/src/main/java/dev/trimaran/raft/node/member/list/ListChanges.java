@@ -45,7 +45,9 @@ public final class ListChanges {
   /** The first protocol release with this list: 0.3.0. Release 0.2.0, which never reports, is 1. */
   private static final int FIRST_RELEASE = 2;
 
-  /** The protocol release that this node reports. It is 3 for 0.7.0 and 0.8.0, and 4 since 0.9.0. */
+  /**
+   * The protocol release that this node reports. It is 3 for 0.7.0 and 0.8.0, and 4 since 0.9.0.
+   */
   public static final int RELEASE = 4;
 
   /** The maximum number of members that have not been removed. */
