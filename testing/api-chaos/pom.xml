@@ -57,6 +57,17 @@
           <scope>test</scope>
         </dependency>
         <dependency>
+          <groupId>dev.trimaran</groupId>
+          <artifactId>trimaran-raft-typed</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>tools.jackson.module</groupId>
+          <artifactId>jackson-module-kotlin</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <groupId>io.etcd</groupId>
           <artifactId>jetcd-core</artifactId>
           <scope>test</scope>
