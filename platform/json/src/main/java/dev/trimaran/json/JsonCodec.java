@@ -152,7 +152,7 @@ public final class JsonCodec {
   }
 
   /** Throws a {@link ValueException} unless JSON is read back as the given value. */
-  public void check(Object value, byte[] json) {
+  private void check(Object value, byte[] json) {
     ValueException difference;
     try {
       Object copy = read(json);
@@ -172,6 +172,16 @@ public final class JsonCodec {
     }
     if (isClosed && !mappers.isForStates) {
       remainingChecks.updateAndGet(count -> Math.max(0, count - 1));
+    }
+  }
+
+  /**
+   * Throws a {@link ValueException} unless JSON is read back with the content of a value. The JSON
+   * may repeat shared parts, because it is only a view of a value that is stored in another way.
+   */
+  public void checkView(Object value, byte[] json) {
+    if (roundTrip.differenceInContent(value, decode(json)) instanceof ValueException difference) {
+      throw difference;
     }
   }
 

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * Walks through a value to find what JSON cannot express: mutable objects that occur twice, and
  * comparators. This is much cheaper than reading the JSON back.
  */
-final class Parts {
+public final class Parts {
 
   /**
    * What matters about one of the application's classes.
@@ -204,7 +204,7 @@ final class Parts {
   }
 
   /** Returns the comparator of a collection or a map, or null if it has none or the natural one. */
-  static @Nullable Comparator<?> comparatorOf(Object container) {
+  public static @Nullable Comparator<?> comparatorOf(Object container) {
     Comparator<?> comparator =
         switch (container) {
           case SortedSet<?> set -> set.comparator();

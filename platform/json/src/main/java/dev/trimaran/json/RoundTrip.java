@@ -42,9 +42,9 @@ final class RoundTrip implements Comparison.Rules {
 
   /** Returns the first difference with its way forward, or null if there is none. */
   @Nullable ValueException difference(Object written, @Nullable Object read) {
-    Difference found = Comparison.between(written, read, this);
+    ValueException found = differenceInContent(written, read);
     if (found != null) {
-      return describe(found);
+      return found;
     }
     Parts original = Parts.of(written, this);
     if (original.sharedCount() == 0
@@ -56,6 +56,12 @@ final class RoundTrip implements Comparison.Rules {
             + " is a mutable object that occurs twice, but would be read back as two objects",
         "use a copy or an immutable object, such as List.copyOf(list) or a record",
         null);
+  }
+
+  /** Like {@link #difference}, but ignores which parts are shared. */
+  @Nullable ValueException differenceInContent(Object written, @Nullable Object read) {
+    Difference found = Comparison.between(written, read, this);
+    return found == null ? null : describe(found);
   }
 
   private ValueException describe(Difference found) {

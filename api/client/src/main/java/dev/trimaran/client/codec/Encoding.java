@@ -38,7 +38,7 @@ public abstract class Encoding {
 
   abstract Object read(byte[] bytes);
 
-  /** Rejects a value that would not be read back equal from its bytes. */
+  /** Rejects the result of {@link #writeWithin} if it would not be read back equal. */
   public void checkValue(Object value, byte[] bytes) {}
 
   /** Returns whether a change of the class can make it miss a key that was stored earlier. */

@@ -117,7 +117,7 @@ final class JsonEncoding extends Encoding {
   @Override
   public void checkValue(Object value, byte[] bytes) {
     try {
-      codec.check(value, bytes);
+      codec.checkView(value, bytes);
     } catch (ValueException e) {
       throw cannotEncode(e);
     }

@@ -3,6 +3,7 @@ package dev.trimaran.spring.cache;
 import dev.trimaran.base.codec.Utf8;
 import dev.trimaran.base.reflect.ClassFields;
 import dev.trimaran.json.ClosedTypes;
+import dev.trimaran.json.Parts;
 import dev.trimaran.spring.graph.DataClasses;
 import java.lang.reflect.Field;
 import java.lang.reflect.ParameterizedType;
@@ -54,7 +55,8 @@ final class PlainData {
   }
 
   private static boolean isContainer(ParameterizedType type, @Nullable Object value) {
-    if (value != null && !ClassFields.isJdk(value.getClass())) {
+    if (value != null
+        && (!ClassFields.isJdk(value.getClass()) || Parts.comparatorOf(value) != null)) {
       return false;
     }
     Type raw = type.getRawType();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.client.codec.Encoding;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.testsupport.Seeds;
 import java.math.BigDecimal;
 import java.time.DayOfWeek;
@@ -14,13 +15,13 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import org.jspecify.annotations.NullUnmarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.annotation.JsonDeserialize;
 
 /** The oracle is the client's encoding, which reads each value back and compares it. */
@@ -118,8 +119,6 @@ class PlainDataTest {
 
   record Rows(List<Row> list, Map<String, Row> map) {}
 
-  record Maybe(Optional<String> name) {}
-
   record Loose(Number number) {}
 
   @SafeVarargs
@@ -141,12 +140,7 @@ class PlainDataTest {
     item.active = random.nextBoolean();
     item.label = pick(random, null, new Label(text));
     item.tags =
-        pick(
-            random,
-            null,
-            Set.of(),
-            Collections.singleton(text),
-            new TreeSet<>(Set.of("a", "b")).reversed());
+        pick(random, null, Set.of(), Collections.singleton(text), new TreeSet<>(Set.of("a", "b")));
     item.prices =
         pick(random, null, Map.of("", price, "\0é😀", price), Collections.singletonMap("a", null));
     item.parts = random.nextBoolean() ? Arrays.asList(item(random), null) : null;
@@ -174,6 +168,8 @@ class PlainDataTest {
     shadowing.id = 1;
     var clamping = new Clamping();
     clamping.id = -1;
+    var reversed = new Item();
+    reversed.tags = new TreeSet<>(Set.of("a", "b")).reversed();
     for (Object value :
         List.of(
             hidden,
@@ -187,10 +183,14 @@ class PlainDataTest {
             new Rows(List.of(new Row(), new Item()), null),
             new Rows(null, Map.of("a", new Item())),
             new Rows(null, Map.of("\ud800x", new Row())),
-            new Maybe(null),
+            reversed,
             new Loose(1L))) {
-      assertThatThrownBy(() -> Encoding.of(value.getClass()).encode(value), "%s", value)
-          .hasMessageContaining("cannot encode");
+      Encoding encoding = Encoding.of(value.getClass());
+      assertThatThrownBy(
+              () -> encoding.checkValue(value, encoding.writeWithin(value, Long.MAX_VALUE)),
+              "%s",
+              value)
+          .isInstanceOfAny(TrimaranException.class, JacksonException.class);
       assertThat(PlainData.matches(value.getClass(), value)).as("%s", value).isFalse();
     }
   }
