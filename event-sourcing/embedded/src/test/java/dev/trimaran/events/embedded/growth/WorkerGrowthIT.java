@@ -66,9 +66,12 @@ class WorkerGrowthIT {
             16,
             (log, history, fixture) -> {
               var store = brokenStore(log);
+              // On a real clock, a timed checkpoint decides how many steps follow the last
+              // snapshot.
+              var clock = new ManualClock(Instant.now());
               writeProcesses(store, history);
-              drain(store.worker(definition)).close();
-              return log.measure(() -> drain(store.worker(definition)).close());
+              drain(store.worker(definition, clock)).close();
+              return log.measure(() -> drain(store.worker(definition, clock)).close());
             })
         .assertFlat();
   }
