@@ -42,7 +42,9 @@ record ClientPlaces(Trimaran writer, Trimaran reader) {
           if (key != null) {
             return map.get(key).map(_ -> key);
           }
+          // No lookup can ask for a key with an unknown constant, so none can miss it.
           return expected.rules().last().affectsAllValues()
+                  && !expected.rules().contains(Rule.UNKNOWN_NAME)
               ? map.get(trial.other).map(_ -> trial.other)
               : List.copyOf(map.asMap().keySet()).stream().findFirst();
         });
