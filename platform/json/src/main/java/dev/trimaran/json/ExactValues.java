@@ -7,6 +7,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
@@ -168,13 +169,22 @@ final class ExactValues extends SimpleModule {
               || InetAddress.class.isAssignableFrom(type.getRawClass());
       if (!hasLegacyFormat
           || token != JsonToken.START_ARRAY
-          || parser.nextToken() != JsonToken.VALUE_STRING) {
+          || parser.nextToken() != JsonToken.VALUE_STRING
+          || !isClassName(parser.getString(), type.getRawClass())) {
         return NOT_HANDLED;
       }
       parser.nextToken();
       Object value = context.readValue(parser, type);
-      parser.nextToken();
-      return value;
+      return parser.nextToken() == JsonToken.END_ARRAY ? value : NOT_HANDLED;
+    }
+
+    /** Distinguishes that format from a list of two values, which a changed class has stored. */
+    private static boolean isClassName(String text, Class<?> type) {
+      if (!type.isEnum()) {
+        return text.startsWith(type == ZoneId.class ? "Zone" : "Inet");
+      }
+      return (type.isSealed() || text.contains(type.getSimpleName()))
+          && Stream.of(type.getEnumConstants()).map(Object::toString).noneMatch(text::equals);
     }
 
     /**

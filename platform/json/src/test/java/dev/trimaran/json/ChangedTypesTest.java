@@ -102,6 +102,7 @@ class ChangedTypesTest {
           unit     | 1
           unit     | '1'
           unit     | 'WEEKS'
+          unit     | ['HOURS','DAYS']
           instant  | 1772323200000
           instant  | '1772323200000'
           instant  | 1.5
