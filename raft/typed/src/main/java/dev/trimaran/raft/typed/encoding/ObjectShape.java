@@ -85,6 +85,9 @@ record ObjectShape(Structure structure, Map<String, Property> properties) implem
       Property property = property(name);
       if (property != null) {
         readField(in, property, values);
+        if (isIgnorable && property.absent() != null) { // An unused null becomes an empty optional.
+          values.putIfAbsent(property.field(), property.absent());
+        }
       } else if (isDropped(name)) {
         in.skipNext();
       } else if (isIgnorable) {

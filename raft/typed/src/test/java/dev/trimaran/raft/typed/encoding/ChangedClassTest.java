@@ -57,6 +57,13 @@ class ChangedClassTest {
     return new ValueCodec<T>(changed, "the new value").decode(bytes);
   }
 
+  @Test
+  void anUnusedNullBecomesAnEmptyOptional() {
+    record Before(@Nullable String note) {}
+    record After(Optional<String> note) {}
+    assertThat(read(new Before(null), After.class).note()).isEmpty();
+  }
+
   enum Status {
     ACTIVE,
     DONE
