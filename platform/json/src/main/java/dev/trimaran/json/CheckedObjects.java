@@ -1,5 +1,6 @@
 package dev.trimaran.json;
 
+import com.fasterxml.jackson.annotation.JsonIdentityInfo;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import tools.jackson.databind.BeanProperty;
 import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.annotation.JsonSerialize;
 import tools.jackson.databind.deser.BeanDeserializerBuilder;
 import tools.jackson.databind.deser.SettableBeanProperty;
 import tools.jackson.databind.deser.ValueDeserializerModifier;
@@ -102,6 +104,11 @@ final class CheckedObjects extends ValueDeserializerModifier {
     public ValueDeserializer<?> createContextual(
         DeserializationContext context, @Nullable BeanProperty property) {
       var contextual = (Checked) super.createContextual(context, property);
+      if (property != null
+          && (property.getAnnotation(JsonSerialize.class) != null
+              || property.getAnnotation(JsonIdentityInfo.class) != null)) {
+        return contextual._delegatee; // The property has a notation of its own.
+      }
       JsonIgnoreProperties ignored =
           property == null ? null : property.getAnnotation(JsonIgnoreProperties.class);
       return ignored == null
@@ -134,6 +141,17 @@ final class CheckedObjects extends ValueDeserializerModifier {
       if (start != JsonToken.START_OBJECT
           && start != JsonToken.PROPERTY_NAME
           && start != JsonToken.END_OBJECT) {
+        if (start != null
+            && start.isScalarValue()
+            && start != JsonToken.VALUE_EMBEDDED_OBJECT
+            && isWrittenAsObject()) {
+          // Jackson would pass a number or a text to any constructor with one parameter.
+          return context.reportInputMismatch(
+              this,
+              ("the stored value is not a %s: declare the type that was written, or mark a"
+                      + " constructor that takes it with @JsonCreator(mode = DELEGATING)")
+                  .formatted(layout().type.getSimpleName()));
+        }
         return super.deserialize(parser, context);
       }
       ObjectLayout fields = layout();
@@ -153,6 +171,13 @@ final class CheckedObjects extends ValueDeserializerModifier {
         new ClassChanges(mappers, fields, names).check(value, context);
       }
       return value;
+    }
+
+    private boolean isWrittenAsObject() {
+      return !mappers.isCustom()
+          && !layout().fields.isEmpty()
+          && JacksonChoices.allOf(layout().type).findAny().isEmpty()
+          && !KotlinClasses.isKotlin(layout().type);
     }
 
     /** If the subtype's name is not the first property, the object's tokens have two sources. */

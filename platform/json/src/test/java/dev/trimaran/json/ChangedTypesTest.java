@@ -227,6 +227,27 @@ class ChangedTypesTest {
         });
   }
 
+  static final class Euros {
+    private final long amount;
+
+    public Euros(long amount) {
+      this.amount = amount;
+    }
+
+    public long getAmount() {
+      return amount;
+    }
+  }
+
+  record Price(Euros cost) {}
+
+  @ParameterizedTest
+  @EnumSource
+  void aScalarIsNotPassedToAConstructor(Place place) {
+    assertThatThrownBy(() -> place.read(Price.class, "{'cost':1990}"))
+        .hasMessageContainingAll("Price.cost", "is not a Euros");
+  }
+
   record Times(Instant at, LocalDate day, List<Date> dates) {}
 
   @Test
