@@ -194,13 +194,13 @@ final class ExactScalars extends ValueDeserializerModifier {
   private final class Exact extends DelegatingDeserializer {
     private final Class<?> type;
     private final Kind kind;
-    private final boolean isLegacyTime;
+    private final boolean isDateOrCalendar;
 
     Exact(ValueDeserializer<?> delegate, Class<?> type, Kind kind) {
       super(delegate);
       this.type = type;
       this.kind = kind;
-      this.isLegacyTime = !type.getPackageName().equals("java.time");
+      this.isDateOrCalendar = !type.getPackageName().equals("java.time");
     }
 
     @Override
@@ -325,7 +325,7 @@ final class ExactScalars extends ValueDeserializerModifier {
         return isWord(text) && !text.endsWith("Z");
       }
       return isWord(text)
-          && (!isLegacyTime
+          && (!isDateOrCalendar
               || (text.length() == JACKSONS_DATE.length() && text.endsWith("Z"))
               || MILLISECONDS.matcher(text).matches());
     }

@@ -25,7 +25,7 @@ import tools.jackson.databind.deser.bean.BeanDeserializerBase;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
 import tools.jackson.databind.ser.BeanPropertyWriter;
 
-/** What each name in the JSON of one class means. */
+/** The meaning of each property name in the JSON of one class. */
 final class ObjectLayout {
 
   /**

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 public final class Parts {
 
   /**
-   * What matters about one of the application's classes.
+   * The mutability and the relevant fields of an application's class.
    *
    * @param fields the fields that can lead to a mutable object
    */

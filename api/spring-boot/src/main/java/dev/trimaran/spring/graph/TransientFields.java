@@ -15,7 +15,7 @@ import org.springframework.asm.Type;
 
 /**
  * The transient fields of a class. They may hold secrets, so no value or key takes them to a
- * cluster. A value is cached only if its copy gets their values back by itself.
+ * cluster. A value is cached only if its copy recomputes those fields.
  */
 final class TransientFields {
   /** These libraries keep the elements of their collections in transient fields. */

@@ -1,6 +1,6 @@
 package dev.trimaran.apichaos.values;
 
-/** What has happened to a value in one place. */
+/** The result of storing and reading a value in one place. */
 sealed interface Outcome {
   record Read(Object value) implements Outcome {}
 
