@@ -66,6 +66,15 @@ public final class CommandHandler {
     return new CommandHandler(log, events, retries, snapshots, false);
   }
 
+  /**
+   * Returns a handler whose commands read and append through another view of the same log.
+   *
+   * @hidden for the toolkit's own packages
+   */
+  public CommandHandler withLog(EventLog view) {
+    return new CommandHandler(view, events, retries, snapshots, savesAfterReads);
+  }
+
   private void saveAfterRead(Fold<?, ?> fold) {
     if (savesAfterReads) {
       fold.saveSnapshotIfDue();
