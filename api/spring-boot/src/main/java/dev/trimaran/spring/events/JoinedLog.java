@@ -8,6 +8,7 @@ import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
 import java.time.Duration;
+import java.util.List;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 
 /**
@@ -47,6 +48,16 @@ record JoinedLog(
   @Override
   public boolean forget(String subject) {
     return writer().forget(subject);
+  }
+
+  @Override
+  public boolean eraseAs(String subject, List<Long> positions) {
+    return writer().eraseAs(subject, positions);
+  }
+
+  @Override
+  public void checkCanAwait(long position) {
+    log.checkCanAwait(position);
   }
 
   @Override

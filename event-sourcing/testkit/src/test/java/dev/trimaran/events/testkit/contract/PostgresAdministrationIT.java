@@ -237,6 +237,29 @@ class PostgresAdministrationIT {
   }
 
   @Test
+  void erasesEventsThatDoNotNameTheSubject() throws SQLException {
+    for (String metadata : List.of("", "{\"user\":1}", "{\"$subject\":\"bob\"}", "[]")) {
+      byte[] bytes = metadata.getBytes(StandardCharsets.UTF_8);
+      var event =
+          new ProposedEvent(
+              UUID.randomUUID(), "A", ContentType.JSON, new byte[1], bytes, List.of());
+      log.append(Append.to("a", ExpectedRevision.ANY, List.of(event)));
+    }
+    try (Connection connection = DriverManager.getConnection(url)) {
+      connection.setAutoCommit(false);
+      assertThat(log.inTransaction(connection).eraseAs("ann", List.of(100L))).isTrue();
+      connection.commit();
+    }
+    assertThat(log.eraseAs("ann", List.of(100L, 101L, 102L))).isTrue();
+
+    String erased = "{\"$subject\": \"ann\", \"$shredded\": true}";
+    assertThat(
+            sql("SELECT metadata FROM trimaran.events_json WHERE data IS NULL ORDER BY position"))
+        .containsExactly(erased, erased.replace("{", "{\"user\": 1, "), erased);
+    assertThat(log.forget("bob")).isFalse();
+  }
+
+  @Test
   void theJsonViewToleratesEventsWithInvalidJson() throws SQLException {
     for (String data :
         List.of(

@@ -169,9 +169,14 @@ final class PostgresEventLogIT extends EventLogContract
       assertThat(stream(view, "a")).hasSize(1);
       assertThat(number(first, "SELECT current_setting('lock_timeout')")).isZero();
       rejects(Kind.UNAVAILABLE, "open transaction", () -> log.append(first("b")));
-      assertThatThrownBy(async(() -> log.append(first("b")))::get)
-          .hasMessageContaining("(lockTimeout)");
-      rejects(Kind.UNAVAILABLE, "lockTimeout", () -> log.inTransaction(second).append(one("b")));
+      rejects(Kind.UNAVAILABLE, "open transaction", () -> log.inTransaction(second).forget("b"));
+      rejects(Kind.UNAVAILABLE, "after the commit", () -> log.awaitBeyond(99, DAY));
+      log.checkCanAwait(-1);
+      String holder = "(process " + number(first, "SELECT pg_backend_pid()") + " of application";
+      for (EventLog other : List.of(log, log.inTransaction(second))) {
+        assertThatThrownBy(async(() -> other.append(first("b")))::get)
+            .hasMessageContainingAll("(lockTimeout)", holder, "idle in transaction", " s ago");
+      }
       first.rollback();
       assertThat(log.awaitBeyond(-1, Duration.ZERO)).isFalse();
       // A rejected append does not keep the lock.

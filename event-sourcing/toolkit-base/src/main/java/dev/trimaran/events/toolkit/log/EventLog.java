@@ -55,8 +55,8 @@ public interface EventLog extends AutoCloseable {
   /**
    * Permanently erases the data of all events and snapshots of a data subject, which {@code
    * JsonEvents.subject} names. The events remain, with empty data and with {@code $shredded} in
-   * their metadata, and the toolkit skips them. Later events of the subject are stored as usual. A
-   * Trimaran store needs a master key, and the caller must be an administrator.
+   * their metadata. Later events of the subject are stored as usual. A Trimaran store needs a
+   * master key, and the caller must be an administrator.
    *
    * @return whether the subject had data that was not yet erased
    * @throws EventLogException if the log cannot erase data or the outcome is unknown
@@ -66,6 +66,17 @@ public interface EventLog extends AutoCloseable {
         EventLogException.Kind.INVALID,
         getClass().getName()
             + " does not implement forget; a log that wraps another must delegate it");
+  }
+
+  /**
+   * Erases stored events that do not name their data subject, as if they had named it. {@code
+   * EventStore.forget} finds such events. A log that wraps another log should delegate this method.
+   *
+   * @return false if the log cannot do that. A Trimaran store cannot, because it has not encrypted
+   *     these events
+   */
+  default boolean eraseAs(String subject, List<Long> positions) {
+    return false;
   }
 
   /**
@@ -83,6 +94,15 @@ public interface EventLog extends AutoCloseable {
    * @throws EventLogException if no node responds
    */
   boolean awaitBeyond(long position, Duration timeout) throws InterruptedException;
+
+  /**
+   * Fails if the log cannot reach a position until the calling thread has committed its own
+   * transaction. Call it before waiting for a worker, with {@link Long#MAX_VALUE} if that worker
+   * has to append. A log that wraps another log should delegate this method.
+   *
+   * @throws EventLogException if the thread would wait for itself
+   */
+  default void checkCanAwait(long position) {}
 
   /**
    * Reports the progress of a projection to the store, for monitoring. A report is not an event and

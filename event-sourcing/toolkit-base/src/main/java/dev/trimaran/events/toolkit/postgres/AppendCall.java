@@ -123,7 +123,7 @@ final class AppendCall {
         }
         String transaction = row.getString("transaction_id");
         if (transaction != null) {
-          log.transactions().recordLock(transaction);
+          log.transactions().recordLock(transaction, log.connection());
         }
         return results(result).getFirst();
       }

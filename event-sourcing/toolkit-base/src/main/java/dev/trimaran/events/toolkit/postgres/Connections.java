@@ -68,6 +68,7 @@ final class Connections {
   }
 
   private final DataSource dataSource;
+  private final Schema schema;
   private final Duration timeout;
   private final int networkTimeoutMs;
 
@@ -81,10 +82,22 @@ final class Connections {
 
   private volatile boolean closed;
 
-  Connections(DataSource dataSource, Duration timeout, Duration lockTimeout) {
+  /** Runs before each request until it has succeeded, possibly on several threads at once. */
+  private volatile @Nullable Work<?> preparation;
+
+  Connections(DataSource dataSource, Schema schema, Duration timeout, Duration lockTimeout) {
     this.dataSource = dataSource;
+    this.schema = schema;
     this.timeout = timeout;
     this.networkTimeoutMs = (int) timeout.plus(lockTimeout).toMillis();
+  }
+
+  DataSource dataSource() {
+    return dataSource;
+  }
+
+  void beforeFirstRequest(Work<?> work) {
+    preparation = work;
   }
 
   <T> T query(Work<T> work) {
@@ -159,6 +172,11 @@ final class Connections {
         checkNoTransaction(connection);
         connection.setAutoCommit(true);
       }
+      Work<?> pending = preparation;
+      if (pending != null) {
+        pending.run(connection);
+        preparation = null;
+      }
       return work.run(connection);
     } catch (SQLException e) {
       if (e instanceof StandbyException
@@ -169,7 +187,7 @@ final class Connections {
       }
       // The SQLSTATE is not enough: a server that panics during a commit can report any error.
       boolean lost = Failures.state(e).startsWith("08") || !isAlive(connection);
-      throw lost ? new LostException(e) : e;
+      throw lost ? new LostException(e) : LockTimeoutException.explain(e, connection, schema);
     } finally {
       release(connection, autoCommit, previousTimeoutMs);
     }

@@ -46,7 +46,8 @@ final class Failures {
         switch (state(e)) {
           case WRONG_ISOLATION ->
               "cannot append in a REPEATABLE READ or SERIALIZABLE transaction, because its "
-                  + "snapshot may miss events; use READ COMMITTED";
+                  + "snapshot may miss events; use READ COMMITTED, or append outside the transaction: "
+                  + OwnTransactions.OPT_OUT;
           case "TR002" -> ASYNCHRONOUS_COMMIT;
           case "TR003" ->
               "the event log is read-only (event_log.read_only), probably because it has "
@@ -55,10 +56,11 @@ final class Failures {
               "the event log has been migrated to another format; upgrade the Trimaran libraries";
           case HighWaterMark.LOST_EVENTS -> summary(e);
           case "P0002" -> MISSING_ROW;
-          case "55P03" ->
-              "another transaction held the event log's lock for longer than the lock "
-                  + "timeout (lockTimeout), so nothing was written; commit promptly after "
-                  + "appending through inTransaction, and make no plain append until then";
+          case LockTimeoutException.STATE ->
+              "another transaction"
+                  + (e instanceof LockTimeoutException ? " (" + e.getMessage() + ")" : "")
+                  + " held the event log's lock for longer than the lock timeout (lockTimeout), so"
+                  + " nothing was written; in a transaction, append last and commit promptly";
           case "25006" ->
               "cannot append on a read-only connection; connect to the primary, and turn "
                   + "off default_transaction_read_only and the read-only setting of the pool or "

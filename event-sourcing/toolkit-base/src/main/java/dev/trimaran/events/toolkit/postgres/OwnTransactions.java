@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit.postgres;
 
 import dev.trimaran.events.toolkit.log.EventLogException;
+import java.lang.ref.WeakReference;
 import java.sql.Connection;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
@@ -10,43 +11,83 @@ import org.jspecify.annotations.Nullable;
  * deadlock. It could end the idle transaction instead, and then let the second write succeed alone.
  */
 final class OwnTransactions {
+  /** The way out of a transaction, for error messages. */
+  static final String OPT_OUT =
+      "in Spring, call the store from a method with @Transactional(propagation = NOT_SUPPORTED)";
+
   private static final String HOLDS_LOCK =
       """
       SELECT count(*) FROM pg_locks own JOIN pg_locks held USING (pid)
-      WHERE own.transactionid = '%s' AND own.mode = 'ExclusiveLock'
+      WHERE own.transactionid = '%s' AND own.mode = 'ExclusiveLock' AND pid <> pg_backend_pid()
         AND held.relation = '%s.event_log'::regclass AND held.mode = 'RowShareLock'
       """;
 
+  private record Holder(String transaction, WeakReference<Connection> connection) {}
+
   private final Schema schema;
 
-  /**
-   * The ID of the last transaction in which the thread took the lock, until it is known to have
-   * ended.
-   */
+  /** The last transaction in which the thread took the lock, until it is known to have ended. */
   @SuppressWarnings("ThreadLocalUsage") // Each log has its own lock.
-  private final ThreadLocal<@Nullable String> last = new ThreadLocal<>();
+  private final ThreadLocal<@Nullable Holder> last = new ThreadLocal<>();
 
   OwnTransactions(Schema schema) {
     this.schema = schema;
   }
 
-  void recordLock(String transaction) {
-    last.set(transaction);
+  void recordLock(String transaction, Connection connection) {
+    last.set(new Holder(transaction, new WeakReference<>(connection)));
   }
 
   boolean mayHoldLock() {
     return last.get() != null;
   }
 
+  /** Checks a write that commits on its own. */
   void checkLockIsReleased(Connection other) throws SQLException {
-    if (mayHoldLock()
-        && !Connections.value(other, HOLDS_LOCK.formatted(last.get(), schema.quoted()))
-            .equals("0")) {
-      throw new EventLogException(
-          EventLogException.Kind.UNAVAILABLE,
-          "this thread's open transaction holds the event log's lock, so a separate write could only"
-              + " wait for the lockTimeout; write in that transaction, or after its commit");
+    if (stillHoldsLock(other)) {
+      throw separateWrite();
     }
-    last.remove();
+  }
+
+  /** Checks a write in a transaction. That needs no query unless two transactions may be open. */
+  void checkNoOtherHoldsLock(Connection current) throws SQLException {
+    Holder holder = last.get();
+    Connection previous = holder == null ? null : holder.connection.get();
+    boolean isSameOrEnded = previous != null && (previous.equals(current) || previous.isClosed());
+    if (!isSameOrEnded && holdsLock(current)) {
+      throw separateWrite();
+    }
+  }
+
+  /** Asks on one of the log's own connections, and discards a transaction that has ended. */
+  boolean stillHoldsLock(Connection own) throws SQLException {
+    boolean isHeld = holdsLock(own);
+    if (!isHeld) {
+      last.remove();
+    }
+    return isHeld;
+  }
+
+  private boolean holdsLock(Connection other) throws SQLException {
+    Holder holder = last.get();
+    return holder != null
+        && !Connections.value(other, HOLDS_LOCK.formatted(holder.transaction, schema.quoted()))
+            .equals("0");
+  }
+
+  private static EventLogException separateWrite() {
+    return new EventLogException(
+        EventLogException.Kind.UNAVAILABLE,
+        "this thread's open transaction holds the event log's lock, so a separate write could only"
+            + " wait for the lockTimeout; write in that transaction, before its first append, or"
+            + " after its commit");
+  }
+
+  static EventLogException endlessWait() {
+    return new EventLogException(
+        EventLogException.Kind.UNAVAILABLE,
+        "this thread's open transaction has appended, so no worker can see its events or write"
+            + " until it commits; wait after the commit, or append outside the transaction: "
+            + OPT_OUT);
   }
 }

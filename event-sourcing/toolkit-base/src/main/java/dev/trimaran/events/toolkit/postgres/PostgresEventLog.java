@@ -14,13 +14,16 @@ import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.Timeouts;
 import dev.trimaran.events.toolkit.reset.EventStoreResets;
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 
 /**
@@ -61,6 +64,8 @@ public final class PostgresEventLog implements EventLog {
    */
   public static final long FIRST_POSITION = 100;
 
+  private static final String TOOLKIT = "dev.trimaran.events.toolkit.";
+
   private final Schema schema;
   private final Duration lockTimeout;
   private final Duration timeout;
@@ -74,21 +79,41 @@ public final class PostgresEventLog implements EventLog {
   private final boolean isDisposable;
 
   /** The names of the log in its database, and of this instance. */
-  private final List<String> endpoints;
+  private volatile List<String> endpoints = List.of();
 
-  private PostgresEventLog(Builder builder, Connections connections, Schema schema, String name) {
-    this.connections = connections;
-    this.schema = schema;
+  /** The JDBC URL without its parameters, and the user. */
+  private volatile String address = "";
+
+  private volatile Supplier<Optional<EventLog>> currentTransaction = Optional::empty;
+
+  private PostgresEventLog(Builder builder) {
+    schema = new Schema(builder.schema.name());
+    connections = new Connections(builder.dataSource, schema, builder.timeout, builder.lockTimeout);
     mark = new HighWaterMark(schema);
     transactions = new OwnTransactions(schema);
     timestamps = new Timestamps(schema, builder.clock);
     isDisposable = builder.isDisposable;
-    endpoints = List.of(name, name + "/" + UUID.randomUUID());
     lockTimeout = builder.lockTimeout;
     timeout = builder.timeout;
     wakeups = new Wakeups(connections, schema, builder.pollInterval);
     commits = new GroupCommit(connections, schema, mark, lockTimeout, timeout);
     reads = new SharedReads(connections, schema, mark, timeout);
+    boolean createsSchema = builder.createSchema;
+    connections.beforeFirstRequest(connection -> prepare(connection, createsSchema));
+  }
+
+  private boolean prepare(Connection connection, boolean createsSchema) throws SQLException {
+    schema.prepare(connection, createsSchema);
+    String name = Resets.nameOf(connection, schema);
+    endpoints = List.of(name, name + "/" + UUID.randomUUID());
+    address = addressOf(connection);
+    return true;
+  }
+
+  private static String addressOf(Connection connection) throws SQLException {
+    DatabaseMetaData server = connection.getMetaData();
+    String url = String.valueOf(server.getURL());
+    return url.split("\\?", 2)[0] + " " + server.getUserName();
   }
 
   /** Opens the log with the default settings, as {@link Builder#open} does. */
@@ -118,13 +143,14 @@ public final class PostgresEventLog implements EventLog {
    * Returns a view of this log that reads and appends in the connection's current transaction. Its
    * events become durable and visible when the caller commits, and a rollback leaves no trace.
    *
-   * <p><b>An append blocks all other writers until the transaction ends</b>, so append last. Other
-   * writers fail after their {@linkplain Builder#lockTimeout lock timeout}, and PostgreSQL ends a
+   * <p>An append blocks all other writers until the transaction ends, so append last. Other writers
+   * fail after their {@linkplain Builder#lockTimeout lock timeout}, and PostgreSQL ends a
    * transaction that then stays idle for the {@linkplain Builder#timeout timeout}. An append that
    * is rejected or times out leaves the transaction usable.
    *
-   * <p>A plain append on the same thread fails at once until the transaction ends. The view is not
-   * thread-safe, cannot wait for events, and never closes the connection.
+   * <p>Until then, this thread fails at once if it appends outside the transaction, or awaits the
+   * new events. The view is not thread-safe, cannot wait for events, and never closes the
+   * connection.
    *
    * <p>An instance may not notice that a failover lost events which it saw only through such a
    * view. This happens if new events have already reused their positions.
@@ -144,8 +170,73 @@ public final class PostgresEventLog implements EventLog {
         timeout);
   }
 
+  /**
+   * Makes the application's calls join the transaction of their thread.
+   *
+   * @param current returns a view of that transaction, if there is one
+   * @hidden for the Spring Boot starter
+   */
+  public void joinTransactions(Supplier<Optional<EventLog>> current) {
+    currentTransaction = current;
+  }
+
+  /**
+   * Returns the view of the transaction that this thread's calls join, or else this log.
+   *
+   * @hidden for {@code EventStore}
+   */
+  public EventLog current() {
+    return currentTransaction.get().orElse(this);
+  }
+
+  /**
+   * Returns whether this log borrows its connections from a data source.
+   *
+   * @hidden for the Spring Boot starter
+   */
+  public boolean borrowsFrom(Object dataSource) {
+    return connections.dataSource().equals(dataSource);
+  }
+
+  /**
+   * Returns whether a connection has the same server, database and user as this log.
+   *
+   * @hidden for the Spring Boot starter
+   */
+  public boolean hasDatabaseOf(Connection connection) {
+    try {
+      return address.equals(addressOf(connection));
+    } catch (SQLException e) {
+      return false; // A broken connection cannot commit anything.
+    }
+  }
+
+  /**
+   * Returns the transaction that a direct call of the application joins. The toolkit asks for the
+   * {@link #current} view where it wants one. Its workers never do, although some of their reads
+   * and writes run on the application's threads.
+   */
+  private Optional<EventLog> joined() {
+    return currentTransaction.get().filter(view -> !isCalledByToolkit());
+  }
+
+  private static boolean isCalledByToolkit() {
+    return StackWalker.getInstance()
+        .walk(frames ->
+            frames
+                .map(StackWalker.StackFrame::getClassName)
+                .filter(name ->
+                    !name.startsWith("java.") && !name.equals(PostgresEventLog.class.getName()))
+                .limit(1)
+                .anyMatch(name -> name.startsWith(TOOLKIT)));
+  }
+
   @Override
   public AppendResult append(Append append) {
+    return joined().map(view -> view.append(append)).orElseGet(() -> appendAndCommit(append));
+  }
+
+  private AppendResult appendAndCommit(Append append) {
     boolean needsFunctions = Restrictions.check(append) && !schema.has(Schema.ERASURE);
     if (needsFunctions || mark.isAhead(append.condition()) || transactions.mayHoldLock()) {
       connections.query(connection -> {
@@ -214,12 +305,12 @@ public final class PostgresEventLog implements EventLog {
 
   @Override
   public AppendResult delete(String stream, ExpectedRevision expected) {
-    return Truncations.delete(this, stream, expected);
+    return Truncations.delete(joined().orElse(this), stream, expected);
   }
 
   @Override
   public void truncate(String stream, long before) {
-    Truncations.truncate(this, stream, before);
+    Truncations.truncate(joined().orElse(this), stream, before);
   }
 
   /**
@@ -234,8 +325,22 @@ public final class PostgresEventLog implements EventLog {
   public boolean forget(String subject) {
     Restrictions.subject(subject);
     UUID request = UUID.randomUUID();
-    return erase(
-        connection -> new Erasures(schema, lockTimeout).forget(connection, request, subject));
+    var erasures = new Erasures(schema, lockTimeout);
+    return joined()
+        .map(view -> view.forget(subject))
+        .orElseGet(() -> erase(connection -> erasures.forget(connection, request, subject)));
+  }
+
+  @Override
+  public boolean eraseAs(String subject, List<Long> positions) {
+    Restrictions.subject(subject);
+    UUID request = UUID.randomUUID();
+    var erasures = new Erasures(schema, lockTimeout);
+    joined()
+        .ifPresentOrElse(
+            view -> view.eraseAs(subject, positions),
+            () -> erase(connection -> erasures.eraseAs(connection, request, subject, positions)));
+    return true;
   }
 
   /**
@@ -323,15 +428,32 @@ public final class PostgresEventLog implements EventLog {
   @Override
   public Page read(Read read) {
     Restrictions.check(read);
-    return connections.reading(inDoubt -> reads.read(read));
+    return joined()
+        .map(view -> view.read(read))
+        .orElseGet(() -> connections.reading(inDoubt -> reads.read(read)));
   }
 
   @Override
   public boolean awaitBeyond(long position, Duration wait) throws InterruptedException {
     Checks.argument(!wait.isNegative(), "the timeout must not be negative");
     connections.checkOpen();
+    if (wait.isPositive()) {
+      checkCanAwait(position == Long.MAX_VALUE ? position : position + 1);
+    }
     return wakeups.awaitBeyond(
         position, Timeouts.clamp(wait), () -> mark.isBeyond(position) || lastPosition() > position);
+  }
+
+  @Override
+  public void checkCanAwait(long position) {
+    if (transactions.mayHoldLock()) {
+      connections.query(connection -> {
+        if (transactions.stillHoldsLock(connection) && position > mark.lastPosition(connection)) {
+          throw OwnTransactions.endlessWait();
+        }
+        return true;
+      });
+    }
   }
 
   private long lastPosition() {
@@ -429,14 +551,14 @@ public final class PostgresEventLog implements EventLog {
      *     synchronous_commit} is off, or the log cannot be created or has an unsupported format
      */
     public PostgresEventLog open() {
-      var connections = new Connections(dataSource, timeout, lockTimeout);
-      var opened = new Schema(schema.name());
-      String name =
-          connections.query(connection -> {
-            opened.prepare(connection, createSchema);
-            return Resets.nameOf(connection, opened);
-          });
-      return new PostgresEventLog(this, connections, opened, name);
+      PostgresEventLog log = openLazily();
+      log.connections.query(connection -> true);
+      return log;
+    }
+
+    /** Returns the log without connecting. Its first request does the work of {@link #open}. */
+    public PostgresEventLog openLazily() {
+      return new PostgresEventLog(this);
     }
   }
 }

@@ -66,7 +66,7 @@ record TransactionLog(
                   AppendResult.Written.class::isInstance);
       return timestamps.apply(connection, append, result);
     } catch (SQLException e) {
-      throw Failures.translate(e);
+      throw Failures.translate(LockTimeoutException.explain(e, connection, schema));
     }
   }
 
@@ -75,6 +75,7 @@ record TransactionLog(
         !connection.getAutoCommit(),
         "the connection is in auto-commit mode, so it has no transaction to append "
             + "in; call setAutoCommit(false) first");
+    transactions.checkNoOtherHoldsLock(connection);
   }
 
   @Override
@@ -83,6 +84,16 @@ record TransactionLog(
     return write(
         same -> new Erasures(schema, lockTimeout).forget(same, UUID.randomUUID(), subject),
         Boolean::booleanValue);
+  }
+
+  @Override
+  public boolean eraseAs(String subject, List<Long> positions) {
+    Restrictions.subject(subject);
+    var erasures = new Erasures(schema, lockTimeout);
+    write(
+        same -> erasures.eraseAs(same, UUID.randomUUID(), subject, positions),
+        Boolean::booleanValue);
+    return true;
   }
 
   /**
@@ -108,14 +119,14 @@ record TransactionLog(
         statement.execute("SELECT pg_current_xact_id()::xid; RELEASE trimaran_append");
         try (ResultSet row = statement.getResultSet()) {
           row.next();
-          transactions.recordLock(row.getString(1));
+          transactions.recordLock(row.getString(1), connection);
         }
       } else {
         statement.execute(UNDO);
       }
       return result;
     } catch (SQLException e) {
-      throw Failures.translate(e);
+      throw Failures.translate(LockTimeoutException.explain(e, connection, schema));
     }
   }
 
