@@ -3,6 +3,7 @@ package dev.trimaran.events.embedded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.trimaran.events.toolkit.EventStore;
 import dev.trimaran.events.toolkit.decider.Decider;
@@ -63,6 +64,7 @@ class SnapshotContractIT {
           (paid, wallet) -> List.of(paid),
           (wallet, paid) -> new Wallet(wallet.amount() + paid.amount(), wallet.visits() + 1));
   private static final Snapshots SUMS = Snapshots.of(Sum.class, SnapshotPolicy.EXPLICIT);
+  private static final Snapshots REMAINING = SUMS.replayingRemainingEvents(Sum.class);
   private static final Snapshots WALLETS = Snapshots.of(Wallet.class, SnapshotPolicy.EXPLICIT);
   private static final Snapshots CONVERTING =
       SUMS.recovering(
@@ -77,7 +79,9 @@ class SnapshotContractIT {
 
   private final String stream = "account-" + UUID.randomUUID();
   private final JsonEvents euros =
-      JsonEvents.of(Paid.class, Noted.class).subject(Paid.class, paid -> stream);
+      JsonEvents.of(Paid.class, Noted.class)
+          .subject(Paid.class, paid -> stream)
+          .skippingForgotten(Paid.class);
   private final JsonEvents cents =
       euros.changed("Paid", 1, data -> data.put("amount", 100 * data.get("amount").asLong()));
   private final EventLog log;
@@ -324,17 +328,47 @@ class SnapshotContractIT {
     log.truncate(stream, 4);
     store.forget(stream);
     pay(32);
-    assertThat(amount(euros, SUMS)).isEqualTo(32);
+    assertFails(store, SUM, "no snapshot");
+    assertThat(amount(euros, REMAINING)).isEqualTo(32);
     scavenge();
-    assertThat(store.snapshot(stream, SUM)).isTrue();
+    assertThat(store(euros, REMAINING).snapshot(stream, SUM)).isTrue();
     assertThat(amount(cents, SUMS)).isEqualTo(3200);
-    assertThat(store(euros, WALLETS).state(stream, WALLET).amount()).isEqualTo(32);
+    assertThat(
+            store(euros, WALLETS.replayingRemainingEvents(Wallet.class))
+                .state(stream, WALLET)
+                .amount())
+        .isEqualTo(32);
+  }
+
+  @Test
+  void anErasureOfOlderEventsSucceedsAtTheLatestAfterTheStepsInItsError() {
+    String older = stream + "-older";
+    EventStore earlier = store(JsonEvents.of(Paid.class), SUMS);
+    earlier.handle(older, SUM, new Paid(987_654_321));
+    assertThat(earlier.snapshot(older, SUM)).isTrue();
+    var declared =
+        store(
+            JsonEvents.of(Paid.class)
+                .subject(Paid.class, paid -> paid.amount() == 987_654_321 ? older : null),
+            SUMS);
+    if (log instanceof EmbeddedEvents) {
+      String error = catchThrowable(() -> declared.forget(older)).getMessage();
+      String list = error.substring(error.indexOf('[') + 1, error.indexOf(']'));
+      List.of(list.split(", ")).forEach(name -> log.delete(name, ExpectedRevision.ANY));
+      scavenge();
+    }
+    assertThat(declared.forget(older)).isEqualTo(!(log instanceof EmbeddedEvents));
+    assertThat(snapshotsIn(log))
+        .noneMatch(
+            each -> new String(each.event().data(), StandardCharsets.UTF_8).contains("987654321"));
+    assertThat(declared.read(older)).isEmpty();
   }
 
   @Test
   void aSnapshotFirstTakenAfterATruncationCanBeRebuilt() {
     log.truncate(stream, 1);
-    assertThat(store.snapshot(stream, SUM)).isTrue();
+    assertFails(store, SUM, "no snapshot");
+    assertThat(store(euros, REMAINING).snapshot(stream, SUM)).isTrue();
     assertThat(amount(cents, SUMS)).isEqualTo(600);
   }
 

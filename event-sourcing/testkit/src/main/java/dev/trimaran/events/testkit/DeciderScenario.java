@@ -1,6 +1,7 @@
 package dev.trimaran.events.testkit;
 
 import dev.trimaran.events.toolkit.decider.Decider;
+import dev.trimaran.events.toolkit.decider.StateGuard;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -37,14 +38,16 @@ final class DeciderScenario<C, S, E> {
   private final List<E> given;
   private final List<C> commands = new ArrayList<>();
   private final List<E> events = new ArrayList<>();
+  private final S initial;
   private S state;
   private @Nullable RuntimeException rejection;
 
   DeciderScenario(Decider<C, S, E> decider, List<E> given) {
     this.decider = decider;
     this.given = given;
-    this.state = decider.initial();
-    given.forEach(event -> state = decider.evolve(state, event));
+    this.initial = decider.initial();
+    this.state = initial;
+    given.forEach(this::evolve);
   }
 
   Result<S, E> run(C command) {
@@ -67,17 +70,26 @@ final class DeciderScenario<C, S, E> {
     commands.add(command);
     for (E event : tryDecide(command)) {
       events.add(event);
-      state = decider.evolve(state, event);
+      evolve(event);
     }
+  }
+
+  private void evolve(E event) {
+    var guard = new StateGuard(initial, state);
+    state = decider.evolve(state, event);
+    guard.check();
   }
 
   private List<E> tryDecide(C command) {
     rejection = null;
+    var guard = new StateGuard(initial, state);
     try {
       return decider.decide(command, state);
     } catch (RuntimeException e) {
       rejection = e;
       return List.of();
+    } finally {
+      guard.check();
     }
   }
 }

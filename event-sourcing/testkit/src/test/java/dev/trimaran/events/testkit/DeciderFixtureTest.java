@@ -3,6 +3,7 @@ package dev.trimaran.events.testkit;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.events.toolkit.decider.Decider;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -49,6 +50,28 @@ class DeciderFixtureTest {
 
   private final DeciderFixture<Integer, Integer, Happened> rich =
       DeciderFixture.of(ACCOUNT).given(new Happened.Deposited(100));
+
+  @Test
+  void rejectsAStateThatIsChangedInPlace() {
+    Decider<Integer, List<Integer>, Integer> evolving =
+        Decider.of(
+            new ArrayList<>(),
+            (amount, all) -> List.of(amount),
+            (all, amount) -> {
+              all.add(amount);
+              return all;
+            });
+    Decider<Integer, List<Integer>, Integer> deciding =
+        Decider.of(
+            new ArrayList<>(List.of(1)),
+            (amount, all) -> List.of(all.removeFirst()),
+            (all, _) -> all);
+    for (var decider : List.of(evolving, deciding)) {
+      assertThatThrownBy(() -> DeciderFixture.of(decider).when(1))
+          .isInstanceOf(IllegalStateException.class)
+          .hasMessageContaining("must be immutable");
+    }
+  }
 
   @Test
   void correctExpectationsPass() {

@@ -37,6 +37,11 @@ record ContextualEvents(
   }
 
   @Override
+  public boolean skipsErased(String type) {
+    return events.skipsErased(type);
+  }
+
+  @Override
   public int version(String type) {
     return events.version(type);
   }

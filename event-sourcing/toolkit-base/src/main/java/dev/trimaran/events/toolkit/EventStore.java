@@ -7,12 +7,12 @@ import dev.trimaran.events.toolkit.context.MetadataSource;
 import dev.trimaran.events.toolkit.decider.CommandHandler;
 import dev.trimaran.events.toolkit.decider.Decider;
 import dev.trimaran.events.toolkit.decider.Decision;
+import dev.trimaran.events.toolkit.decider.PastStates;
 import dev.trimaran.events.toolkit.decider.Query;
 import dev.trimaran.events.toolkit.decider.RetryPolicy;
 import dev.trimaran.events.toolkit.decider.StreamDecision;
 import dev.trimaran.events.toolkit.decider.StreamState;
 import dev.trimaran.events.toolkit.decider.WrongExpectedRevisionException;
-import dev.trimaran.events.toolkit.limits.Reads;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.AppendResult;
 import dev.trimaran.events.toolkit.log.EventLog;
@@ -21,7 +21,7 @@ import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.log.Read;
-import dev.trimaran.events.toolkit.log.RecordedEvent;
+import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
 import dev.trimaran.events.toolkit.process.HandlerBuilder;
 import dev.trimaran.events.toolkit.process.HandlerGroup;
 import dev.trimaran.events.toolkit.process.HandlerListener;
@@ -29,8 +29,7 @@ import dev.trimaran.events.toolkit.process.ProcessDefinition;
 import dev.trimaran.events.toolkit.process.ProcessListener;
 import dev.trimaran.events.toolkit.process.ProcessWorker;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
-import dev.trimaran.events.toolkit.snapshot.SnapshotSession;
-import dev.trimaran.events.toolkit.snapshot.SnapshotStore;
+import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.snapshot.Snapshots;
 import dev.trimaran.events.toolkit.worker.WorkerClock;
 import java.time.Instant;
@@ -39,7 +38,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -69,6 +67,7 @@ public final class EventStore implements AutoCloseable {
       EventSerializer writer,
       @Nullable HandlerGroup handlers,
       TagAudit tags,
+      Erasure erasure,
       InstantSource clock) {}
 
   private EventStore(
@@ -103,6 +102,7 @@ public final class EventStore implements AutoCloseable {
             events,
             new HandlerGroup(log, events),
             new TagAudit(log, events, System::nanoTime),
+            new Erasure(events),
             InstantSource.system()));
   }
 
@@ -184,6 +184,7 @@ public final class EventStore implements AutoCloseable {
             extensions.writer(),
             null,
             extensions.tags(),
+            extensions.erasure(),
             extensions.clock()));
   }
 
@@ -204,6 +205,7 @@ public final class EventStore implements AutoCloseable {
             extensions.writer(),
             extensions.handlers(),
             extensions.tags(),
+            extensions.erasure(),
             new WorkerClock.ForDeadlines(clock)));
   }
 
@@ -222,7 +224,18 @@ public final class EventStore implements AutoCloseable {
             writer,
             extensions.handlers(),
             extensions.tags(),
+            extensions.erasure(),
             extensions.clock()));
+  }
+
+  /** Returns the view of the transaction that this thread's calls join, or else the log. */
+  private EventLog currentLog() {
+    return log instanceof PostgresEventLog postgres ? postgres.current() : log;
+  }
+
+  private CommandHandler commands() {
+    EventLog current = currentLog();
+    return current.equals(log) ? handler : withLog(current).handler;
   }
 
   /**
@@ -233,7 +246,7 @@ public final class EventStore implements AutoCloseable {
    *     a concurrent write
    */
   public <C, S, E> Decision<S, E> handle(String stream, Decider<C, S, E> decider, C command) {
-    return handler.handle(stream, decider, command, null);
+    return commands().handle(stream, decider, command, null);
   }
 
   /**
@@ -243,7 +256,7 @@ public final class EventStore implements AutoCloseable {
    */
   public <C, S, E> Decision<S, E> handle(
       String stream, Decider<C, S, E> decider, C command, UUID id) {
-    return handler.handle(stream, decider, command, id);
+    return commands().handle(stream, decider, command, id);
   }
 
   /**
@@ -256,7 +269,7 @@ public final class EventStore implements AutoCloseable {
    */
   public <C, S, E> StreamDecision<S, E> handle(
       String stream, ExpectedRevision expected, Decider<C, S, E> decider, C command) {
-    return handler.handle(stream, expected, decider, command, null);
+    return commands().handle(stream, expected, decider, command, null);
   }
 
   /**
@@ -266,7 +279,7 @@ public final class EventStore implements AutoCloseable {
    */
   public <C, S, E> StreamDecision<S, E> handle(
       String stream, ExpectedRevision expected, Decider<C, S, E> decider, C command, UUID id) {
-    return handler.handle(stream, expected, decider, command, id);
+    return commands().handle(stream, expected, decider, command, id);
   }
 
   /**
@@ -287,23 +300,26 @@ public final class EventStore implements AutoCloseable {
    * tagged events and the first 100 of each type. Each further decision examines 1,000 more events,
    * or all events once a tag is missing.
    *
+   * @throws IllegalArgumentException if the query has tags, but its classes have no {@linkplain
+   *     JsonEvents#tagged tagging function}
    * @throws dev.trimaran.events.toolkit.decider.ConflictException if every attempt conflicted with
    *     a concurrent write
    */
   public <C, S, E> Decision<S, E> decide(Query query, Decider<C, S, E> decider, C command) {
-    return decide(query.in(events), decider, command, null);
+    return decide(boundaryOf(query), decider, command, null);
   }
 
   /**
    * Handles a command like {@link #decide(Query, Decider, Object)}, but idempotently. If a command
-   * with the same ID has already written events, the decider is not called again.
+   * with the same ID has already written events that match the query, or has written to the same
+   * stream, nothing is written, and the result has the current state and no events.
    *
    * @throws IllegalArgumentException if the command's first event does not match the query, because
    *     a repeated command is recognized by that event
    */
   public <C, S, E> Decision<S, E> decide(
       Query query, Decider<C, S, E> decider, C command, UUID id) {
-    EventQuery boundary = query.in(events);
+    EventQuery boundary = boundaryOf(query);
     Decider<C, S, E> recognizable =
         Decider.of(
             decider.initial(),
@@ -320,9 +336,20 @@ public final class EventStore implements AutoCloseable {
     return decide(boundary, recognizable, command, Objects.requireNonNull(id, "id"));
   }
 
+  /** Rejects a query that would find nothing, and so permit everything, for lack of tags. */
+  private EventQuery boundaryOf(Query query) {
+    if (events instanceof JsonEvents json) {
+      query.items().stream()
+          .filter(item -> !item.tags().isEmpty())
+          .forEach(item -> json.requireTagged(item.types()));
+    }
+    return query.in(events);
+  }
+
   private <C, S, E> Decision<S, E> decide(
       EventQuery query, Decider<C, S, E> decider, C command, @Nullable UUID id) {
-    return new CommandHandler(extensions.tags().complete(log, query), extensions.writer(), retries)
+    return new CommandHandler(
+            extensions.tags().complete(currentLog(), query), extensions.writer(), retries)
         .handle(query, decider, command, id);
   }
 
@@ -346,11 +373,12 @@ public final class EventStore implements AutoCloseable {
    * @throws IllegalStateException if the necessary events have been truncated
    */
   public <S, E> S stateAt(String stream, Decider<?, S, E> decider, long revision) {
-    long last = log.read(Read.stream(stream).upToDate().backwards().atMost(1)).last();
+    long last = currentLog().read(Read.stream(stream).upToDate().backwards().atMost(1)).last();
     Checks.argument(
         revision >= 0 && revision <= last && last != Page.ENDED,
         "stream " + stream + " has no revision " + revision);
-    return stateWhile(stream, decider, revision, event -> event.revision() <= revision);
+    return new PastStates(currentLog(), events, snapshots, stream)
+        .stateWhile(decider, revision, event -> event.revision() <= revision);
   }
 
   /**
@@ -359,70 +387,8 @@ public final class EventStore implements AutoCloseable {
    * @throws IllegalStateException if the necessary events have been truncated
    */
   public <S, E> S stateAt(String stream, Decider<?, S, E> decider, Instant time) {
-    return stateWhile(stream, decider, Page.NONE, event -> !event.created().isAfter(time));
-  }
-
-  /**
-   * Applies a stream's events up to the first event that is not included.
-   *
-   * @param included a revision that is included even if its event is gone, or {@link Page#NONE}
-   */
-  @SuppressWarnings("unchecked") // The stream contains only this decider's events.
-  private <S, E> S stateWhile(
-      String stream, Decider<?, S, E> decider, long included, Predicate<RecordedEvent> isIncluded) {
-    S state = decider.initial();
-    long next = 0;
-    Page page = Reads.nonEmpty(log, Read.stream(stream).upToDate());
-    if (page.events().isEmpty()
-        ? page.last() != Page.NONE
-        : page.events().getFirst().revision() > 0) {
-      var start =
-          new SnapshotSession<>(new SnapshotStore(log, snapshots), events, stream, state).start();
-      // A truncated stream normally begins with a summary, but its snapshot may not have been
-      // found.
-      if (start.snapshot() == null
-          && Objects.equals(start.state(), state)
-          && !snapshots.equals(Snapshots.NONE)) {
-        throw removed(stream);
-      }
-      state = start.state();
-      next = start.next();
-      page = start.page();
-      boolean includesSnapshot = start.snapshot() != null && included >= next - 1;
-      if (!includesSnapshot
-          && (page.events().isEmpty() || !isIncluded.test(page.events().getFirst()))) {
-        throw removed(stream);
-      }
-    }
-    while (true) {
-      for (RecordedEvent event : page.events()) {
-        if (event.revision() < next) {
-          continue; // The snapshot includes this event.
-        }
-        if (event.revision() > next) {
-          throw removed(stream);
-        }
-        if (!isIncluded.test(event)) {
-          return state;
-        }
-        for (Object value : events.read(event)) {
-          state = decider.evolve(state, (E) value);
-        }
-        next++;
-      }
-      if (page.end()) {
-        return state;
-      }
-      page = Reads.nonEmpty(log, Read.stream(stream).upToDate().from(page.next()));
-      if (page.events().isEmpty()) {
-        throw removed(stream);
-      }
-    }
-  }
-
-  private static IllegalStateException removed(String stream) {
-    return new IllegalStateException(
-        "the first events of stream " + stream + " were removed, so that state is unknown");
+    return new PastStates(currentLog(), events, snapshots, stream)
+        .stateWhile(decider, Page.NONE, event -> !event.created().isAfter(time));
   }
 
   /**
@@ -430,12 +396,12 @@ public final class EventStore implements AutoCloseable {
    * events to {@link Decider#evolve}.
    */
   public <S, E> S state(String stream, Decider<?, S, E> decider) {
-    return handler.state(stream, decider);
+    return commands().state(stream, decider);
   }
 
   /** Returns the current state of a stream together with its revision, for example as an ETag. */
   public <S, E> StreamState<S> load(String stream, Decider<?, S, E> decider) {
-    return handler.load(stream, decider);
+    return commands().load(stream, decider);
   }
 
   /**
@@ -446,7 +412,7 @@ public final class EventStore implements AutoCloseable {
    *     32 data subjects, or if saving failed
    */
   public boolean snapshot(String stream, Decider<?, ?, ?> decider) {
-    return handler.keep(stream, decider);
+    return commands().keep(stream, decider);
   }
 
   /** Appends events directly, without calling a decider. */
@@ -458,21 +424,31 @@ public final class EventStore implements AutoCloseable {
       proposed.add(Metadata.current().addTo(extensions.writer().write(id, event, context)));
       id = UUID.randomUUID();
     }
-    return log.append(Append.to(stream, expected, proposed));
+    return currentLog().append(Append.to(stream, expected, proposed));
   }
 
-  /** Erases a person's events and snapshots; see {@link EventLog#forget}. */
+  /**
+   * Erases a person's events and snapshots; see {@link EventLog#forget}. That includes the events
+   * that were stored before their {@linkplain JsonEvents#subject subject} was declared. To find
+   * them, this store's first call reads all events of the types that have a subject. Later calls
+   * omit the events that were found to name their subject.
+   *
+   * @return whether the subject had data that was not yet erased
+   * @throws IllegalStateException if such events remain, because a Trimaran store has not encrypted
+   *     them. Everything else is erased, and the message names their streams
+   */
   public boolean forget(String subject) {
-    return log.forget(subject);
+    return extensions.erasure().forget(currentLog(), subject);
   }
 
   /** Returns all events of a stream, oldest first. */
   public List<Object> read(String stream) {
+    EventLog current = currentLog();
     List<Object> found = new ArrayList<>();
     Page page;
     long next = 0;
     do {
-      page = log.read(Read.stream(stream).upToDate().from(next));
+      page = current.read(Read.stream(stream).upToDate().from(next));
       page.events().forEach(event -> found.addAll(events.read(event)));
       next = page.next();
     } while (!page.end());
@@ -492,7 +468,7 @@ public final class EventStore implements AutoCloseable {
    * Tests can pass a manual clock.
    */
   public <S, E> ProcessWorker<S, E> worker(ProcessDefinition<S, E> processes, InstantSource clock) {
-    var worker = new ProcessWorker<>(processes, log, events, handler, clock);
+    var worker = new ProcessWorker<>(processes, log, events, handler.forUniqueIds(), clock);
     extensions.processListeners().forEach(worker::reportingTo);
     HandlerGroup group = extensions.handlers();
     if (group != null) {

@@ -100,8 +100,9 @@ class DeletedMeanwhileTest {
           pay(7);
           log.truncate(STREAM, 2);
         };
+    EventStore summarized = store.keeping(Snapshots.NONE.replayingRemainingEvents(Balance.class));
 
-    assertThatThrownBy(() -> store.handle(STREAM, account(closingTheBooks), 50))
+    assertThatThrownBy(() -> summarized.handle(STREAM, account(closingTheBooks), 50))
         .hasMessage("there is only 7");
   }
 

@@ -11,6 +11,7 @@ import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.memory.ManualClock;
 import dev.trimaran.events.toolkit.memory.MemoryEventLog;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
+import dev.trimaran.events.toolkit.snapshot.Snapshots;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -96,8 +97,9 @@ class QueriesAndPastStatesTest {
     assertThat(store.stateAt("hall", SEATS, Instant.ofEpochSecond(9))).isEmpty();
     assertThatThrownBy(() -> store.stateAt("hall", SEATS, 3)).hasMessageContaining("no revision 3");
     log.truncate("hall", 2);
-    assertThatThrownBy(() -> store.stateAt("hall", SEATS, 1)).hasMessageContaining("were removed");
-    assertThat(store.stateAt("hall", SEATS, 2)).isEqualTo(store.state("hall", SEATS));
+    EventStore recent = store.keeping(Snapshots.NONE.replayingRemainingEvents(String.class));
+    assertThatThrownBy(() -> recent.stateAt("hall", SEATS, 1)).hasMessageContaining("were removed");
+    assertThat(recent.stateAt("hall", SEATS, 2)).isEqualTo(recent.state("hall", SEATS));
   }
 
   @Test

@@ -36,7 +36,7 @@ class SnapshotsOfPeopleTest {
   private final EventLog log = new MemoryEventLog();
 
   private static EventStore over(EventLog log) {
-    return EventStore.over(log, JsonEvents.of(Moved.class))
+    return EventStore.over(log, JsonEvents.of(Moved.class).skippingForgotten(Moved.class))
         .keeping(Snapshots.of(Address.class, SnapshotPolicy.EXPLICIT));
   }
 

@@ -11,6 +11,7 @@ import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
+import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.serialization.Shredded;
 import java.util.List;
 import java.util.UUID;
@@ -40,6 +41,31 @@ public interface ErasureContract extends LogUnderTest {
     assertThat(Residents.dataAfter(log(), start)).doesNotContain("Elm Street", "Ash Street");
     store.handle(home, Residents.HOME, new Moved(person, ", Fir Street"));
     assertThat(store.state(home, Residents.HOME).all()).isEqualTo("Oak Street, Fir Street");
+  }
+
+  @Test
+  @DisplayName("An erasure covers events from before the subject was declared, or names them")
+  default void erasesOrNamesOlderEvents() {
+    long start = Samples.lastPosition(log());
+    String person = Samples.fresh("person");
+    String home = Samples.fresh("home");
+    EventStore earlier = Residents.store(log(), JsonEvents.of(Moved.class));
+    earlier.handle(home, Residents.HOME, new Moved(person, "Elm Street"));
+    earlier.handle(home, Residents.HOME, new Moved(person + "2", "Oak Street"));
+    assertThat(earlier.snapshot(home, Residents.HOME)).isTrue();
+    EventStore store = Residents.store(log());
+    store.handle(home, Residents.HOME, new Moved(person, "Ash Street"));
+
+    try {
+      assertThat(store.forget(person)).isTrue();
+      assertThat(Residents.dataAfter(log(), start)).doesNotContain("Elm Street");
+      assertThat(store.state(home, Residents.HOME).all()).isEqualTo("Oak Street");
+      assertThat(store.forget(person)).isFalse();
+    } catch (IllegalStateException incomplete) {
+      assertThat(log().eraseAs(person, List.of(start + 1))).isFalse();
+      assertThat(incomplete).hasMessageContainingAll(home, "snapshot-Streets");
+    }
+    assertThat(Residents.dataAfter(log(), start)).doesNotContain("Ash Street");
   }
 
   @Test

@@ -38,11 +38,16 @@ final class Residents {
   }
 
   static EventStore store(EventLog log) {
-    return EventStore.over(
-            log,
-            JsonEvents.of(Moved.class)
-                .subject(Moved.class, Moved::person)
-                .tagged(Moved.class, move -> List.of(move.person)))
+    return store(
+        log,
+        JsonEvents.of(Moved.class)
+            .subject(Moved.class, Moved::person)
+            .skippingForgotten(Moved.class)
+            .tagged(Moved.class, move -> List.of(move.person)));
+  }
+
+  static EventStore store(EventLog log, JsonEvents events) {
+    return EventStore.over(log, events)
         .keeping(Snapshots.of(Streets.class, SnapshotPolicy.EXPLICIT));
   }
 

@@ -36,7 +36,9 @@ public final class CommandHandler {
   private final EventSerializer events;
   private final RetryPolicy retries;
   private final SnapshotStore snapshots;
-  private final boolean savesAfterReads;
+  private final Mode mode;
+
+  private record Mode(boolean savesAfterReads, boolean hasIdsPerStream) {}
 
   /** Creates a handler that does not use snapshots. */
   public CommandHandler(EventLog log, EventSerializer events, RetryPolicy retries) {
@@ -45,7 +47,7 @@ public final class CommandHandler {
 
   public CommandHandler(
       EventLog log, EventSerializer events, RetryPolicy retries, Snapshots snapshots) {
-    this(log, events, retries, new SnapshotStore(log, snapshots), true);
+    this(log, events, retries, new SnapshotStore(log, snapshots), new Mode(true, false));
   }
 
   private CommandHandler(
@@ -53,17 +55,18 @@ public final class CommandHandler {
       EventSerializer events,
       RetryPolicy retries,
       SnapshotStore snapshots,
-      boolean savesAfterReads) {
+      Mode mode) {
     this.log = log;
     this.events = events;
     this.retries = retries;
     this.snapshots = snapshots;
-    this.savesAfterReads = savesAfterReads;
+    this.mode = mode;
   }
 
   /** Returns a handler that saves a due snapshot only after a command has appended events. */
   public CommandHandler savingOnlyAfterWrites() {
-    return new CommandHandler(log, events, retries, snapshots, false);
+    return new CommandHandler(
+        log, events, retries, snapshots, new Mode(false, mode.hasIdsPerStream()));
   }
 
   /**
@@ -72,11 +75,22 @@ public final class CommandHandler {
    * @hidden for the toolkit's own packages
    */
   public CommandHandler withLog(EventLog view) {
-    return new CommandHandler(view, events, retries, snapshots, savesAfterReads);
+    return new CommandHandler(view, events, retries, snapshots, mode);
+  }
+
+  /**
+   * Returns a handler for commands whose IDs are never used on a second stream, so that the IDs of
+   * their events are exactly those of {@link EventIds#of}.
+   *
+   * @hidden for the toolkit's own packages
+   */
+  public CommandHandler forUniqueIds() {
+    return new CommandHandler(
+        log, events, retries, snapshots, new Mode(mode.savesAfterReads(), false));
   }
 
   private void saveAfterRead(Fold<?, ?> fold) {
-    if (savesAfterReads) {
+    if (mode.savesAfterReads()) {
       fold.saveSnapshotIfDue();
     }
   }
@@ -156,26 +170,21 @@ public final class CommandHandler {
         return unchanged(fold);
       }
       require(expected, scope, fold.last());
-      List<E> newEvents;
-      try {
-        newEvents = decider.decide(command, fold.state());
-      } catch (RuntimeException rejection) {
-        // A stream that rejects every command, such as a closed account, needs a snapshot too.
-        saveAfterRead(fold);
-        throw rejection;
-      }
-      if (newEvents.isEmpty()) {
+      Decision<S, E> decision = tryDecide(fold, decider, command);
+      if (decision.events().isEmpty()) {
         return unchanged(fold);
       }
-      // Evolve before appending, so that an event never reaches the log if evolve() throws for it.
-      S newState = fold.stateAfter(newEvents);
-      switch (log.append(scope.append(proposed(newEvents, id), fold.last()))) {
-        case AppendResult.Written(var revisions, long position, var repeated) -> {
-          fold.saveSnapshotIfDue();
-          return new StreamDecision<>(newEvents, newState, position, revisions.getLast());
-        }
-        case AppendResult.Refused ignored -> {}
-        case AppendResult.ConditionFailed ignored -> {}
+      AppendResult result =
+          log.append(scope.append(proposed(scope, decision.events(), id), fold.last()));
+      if (id != null && isRepeated(result)) {
+        // The log knows the command although the scope did not, for example after a deletion.
+        fold.catchUp(firstEventId);
+        return unchanged(fold);
+      }
+      if (result instanceof AppendResult.Written(var revisions, long position, _)) {
+        fold.saveSnapshotIfDue();
+        return new StreamDecision<>(
+            decision.events(), decision.state(), position, revisions.getLast());
       }
       if (expected instanceof ExpectedRevision.Exactly
           || expected instanceof ExpectedRevision.NoStream) {
@@ -191,6 +200,41 @@ public final class CommandHandler {
       }
     }
     throw new ConflictException(scope.toString(), retries.attempts());
+  }
+
+  /** Evolves before the append, so that an event never reaches the log if evolve throws for it. */
+  private <C, S, E> Decision<S, E> tryDecide(Fold<S, E> fold, Decider<C, S, E> decider, C command) {
+    StateGuard guard = fold.guard();
+    S state = fold.state();
+    List<E> newEvents;
+    try {
+      newEvents = decider.decide(command, state);
+    } catch (RuntimeException rejection) {
+      guard.check();
+      // A stream that rejects every command, such as a closed account, needs a snapshot too.
+      saveAfterRead(fold);
+      throw rejection;
+    }
+    try {
+      for (E event : newEvents) {
+        state = decider.evolve(state, event);
+      }
+    } finally {
+      guard.check();
+    }
+    return new Decision<>(newEvents, state, fold.position());
+  }
+
+  /** A write at any revision is refused only for a known event ID, or a stream that has ended. */
+  private static boolean isRepeated(AppendResult result) {
+    return switch (result) {
+      case AppendResult.Written written -> written.repeated();
+      case AppendResult.Refused(var violations) ->
+          violations.stream()
+              .anyMatch(each ->
+                  each.expected() instanceof ExpectedRevision.Any && each.actual() != Page.ENDED);
+      case AppendResult.ConditionFailed _ -> false;
+    };
   }
 
   private <S, E> StreamDecision<S, E> unchanged(Fold<S, E> fold) {
@@ -246,10 +290,15 @@ public final class CommandHandler {
     return false;
   }
 
-  private List<ProposedEvent> proposed(List<?> newEvents, @Nullable UUID command) {
+  private List<ProposedEvent> proposed(Scope scope, List<?> newEvents, @Nullable UUID command) {
     List<UUID> ids = new ArrayList<>(newEvents.size());
     for (int i = 0; i < newEvents.size(); i++) {
       ids.add(command == null ? UUID.randomUUID() : EventIds.of(command, i));
+    }
+    if (command != null && mode.hasIdsPerStream()) {
+      String stream =
+          scope.streamOf(() -> events.write(command, newEvents.getFirst(), EventContext.NONE));
+      ids.replaceAll(id -> EventIds.inStream(id, stream));
     }
     EventContext context = EventContext.current().begunBy(ids.getFirst());
     List<ProposedEvent> proposed = new ArrayList<>(newEvents.size());

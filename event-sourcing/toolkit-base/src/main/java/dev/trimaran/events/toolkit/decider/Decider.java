@@ -7,7 +7,8 @@ import java.util.function.BiFunction;
  * The business logic of an application, expressed as functions without side effects.
  *
  * @param <C> the command type
- * @param <S> the type of the state that decisions are based on, which must be immutable
+ * @param <S> the type of the state that decisions are based on, which must be immutable. A command
+ *     fails if {@link #decide} or {@link #evolve} changes its argument
  * @param <E> the event type
  * @see <a href="https://thinkbeforecoding.com/post/2021/12/17/functional-event-sourcing-decider">J.
  *     Chassaing, Functional event sourcing decider</a>

@@ -1,5 +1,6 @@
 package dev.trimaran.events.toolkit.decider;
 
+import dev.trimaran.events.toolkit.limits.EventIds;
 import dev.trimaran.events.toolkit.limits.Reads;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.EventLogException;
@@ -22,9 +23,9 @@ import org.jspecify.annotations.Nullable;
 final class Fold<S, E> {
 
   private final EventLog log;
-  private final EventSerializer events;
-  private final Decider<?, S, E> decider;
+  private final Replay<S, E> replay;
   private final Scope scope;
+  private final S initial;
   private S state;
   private long next;
   private long last = Page.NONE;
@@ -58,10 +59,10 @@ final class Fold<S, E> {
       Scope scope,
       SnapshotStore snapshots) {
     this.log = log;
-    this.events = events;
-    this.decider = decider;
+    this.replay = new Replay<>(events, decider, scope);
     this.scope = scope;
-    this.state = decider.initial();
+    this.initial = decider.initial();
+    this.state = initial;
     this.snapshots = snapshots;
     this.session =
         scope instanceof Scope.Stream(String name)
@@ -77,15 +78,20 @@ final class Fold<S, E> {
    */
   boolean catchUp(@Nullable UUID id) {
     found = false;
+    var guard = new StateGuard(initial, initial);
     Page page;
-    do {
-      page = read();
-      for (RecordedEvent event : page.events()) {
-        apply(event);
-        found |= event.id().equals(id);
-      }
-      next = page.next();
-    } while (!page.end());
+    try {
+      do {
+        page = read();
+        for (RecordedEvent event : page.events()) {
+          apply(event);
+          found |= id != null && EventIds.isSame(event.id(), id);
+        }
+        next = page.next();
+      } while (!page.end());
+    } finally {
+      guard.check();
+    }
     last = page.last();
     if (last == Page.ENDED) {
       throw new EventLogException(
@@ -152,7 +158,7 @@ final class Fold<S, E> {
   }
 
   private void apply(RecordedEvent event) {
-    state = stateAfter(scope.within(event, events));
+    state = replay.apply(state, event);
     position = event.position();
     if (session != null) {
       lastKnownEvent = KnownEvent.of(event);
@@ -189,14 +195,9 @@ final class Fold<S, E> {
     return session != null && session.isSuperseded();
   }
 
-  /** Returns the state after applying additional events, without modifying this fold. */
-  @SuppressWarnings("unchecked") // The stream contains only this decider's events.
-  S stateAfter(List<?> newEvents) {
-    S stateAfter = state;
-    for (Object event : newEvents) {
-      stateAfter = decider.evolve(stateAfter, (E) event);
-    }
-    return stateAfter;
+  /** Records the state, so that a change by the decider is detected. */
+  StateGuard guard() {
+    return new StateGuard(initial, state);
   }
 
   S state() {

@@ -12,6 +12,7 @@ import dev.trimaran.events.toolkit.log.StreamAppend;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * The set of events that a decision depends on. The decision's events are appended only if no other
@@ -29,11 +30,13 @@ sealed interface Scope {
   Append append(List<ProposedEvent> events, long last);
 
   /**
-   * Deserializes a stored event and converts it to its current version. The conversion (upcasting)
-   * can split the event into several objects. Only the objects that belong to this scope are
-   * returned.
+   * Returns the values of a stored event that belong to this scope. An upcaster can split an event
+   * into several values.
    */
-  List<Object> within(RecordedEvent event, EventSerializer events);
+  List<Object> within(RecordedEvent event, List<Object> values, EventSerializer events);
+
+  /** Returns the stream to which a new event is written. */
+  String streamOf(Supplier<ProposedEvent> event);
 
   /** A scope that consists of one stream. */
   record Stream(String name) implements Scope {
@@ -51,8 +54,13 @@ sealed interface Scope {
     }
 
     @Override
-    public List<Object> within(RecordedEvent event, EventSerializer events) {
-      return events.read(event);
+    public List<Object> within(RecordedEvent event, List<Object> values, EventSerializer events) {
+      return values;
+    }
+
+    @Override
+    public String streamOf(Supplier<ProposedEvent> event) {
+      return name;
     }
 
     @Override
@@ -88,12 +96,11 @@ sealed interface Scope {
      * several events, some of whose types the query does not select.
      */
     @Override
-    public List<Object> within(RecordedEvent event, EventSerializer events) {
-      List<Object> upcast = events.read(event);
+    public List<Object> within(RecordedEvent event, List<Object> values, EventSerializer events) {
       boolean anyType = query.items().stream().allMatch(item -> item.types().isEmpty());
       return anyType
-          ? upcast
-          : upcast.stream()
+          ? values
+          : values.stream()
               .filter(value -> query.matches(withType(event, events.typesOf(value.getClass()))))
               .toList();
     }
@@ -102,6 +109,11 @@ sealed interface Scope {
       ProposedEvent old = event.event();
       return new ProposedEvent(
           old.id(), types.getFirst(), old.contentType(), old.data(), old.metadata(), old.tags());
+    }
+
+    @Override
+    public String streamOf(Supplier<ProposedEvent> event) {
+      return streamOf(event.get());
     }
 
     private static String streamOf(ProposedEvent event) {

@@ -74,8 +74,17 @@ public final class SubjectMetadata {
 
   /** Returns an event with a subject as it is read after the erasure. */
   public static RecordedEvent erased(RecordedEvent event) {
+    return erased(event, StreamMetadata.parse(event.event().metadata()).path(SUBJECT).asString());
+  }
+
+  /** Returns any event as it is read after it has been erased as data of this subject. */
+  public static RecordedEvent erased(RecordedEvent event, String subject) {
     ProposedEvent old = event.event();
-    ObjectNode marked = ((ObjectNode) StreamMetadata.parse(old.metadata())).put("$shredded", true);
+    ObjectNode marked =
+        StreamMetadata.parse(old.metadata()) instanceof ObjectNode document
+            ? document
+            : JsonMapper.shared().createObjectNode();
+    marked.put(SUBJECT, subject).put("$shredded", true);
     return new RecordedEvent(
         event.position(),
         event.stream(),

@@ -148,15 +148,29 @@ public final class MemoryEventLog implements EventLog {
           all.stream()
               .filter(event -> !event.stream().startsWith("$") && subject.equals(Subject.of(event)))
               .toList();
-      for (RecordedEvent event : found) {
-        RecordedEvent erased = SubjectMetadata.erased(event);
-        all.set((int) event.position(), erased);
-        stream(event.stream()).replace(erased);
-      }
+      found.forEach(event -> erase(event, subject));
       return !found.isEmpty();
     } finally {
       lock.unlock();
     }
+  }
+
+  @Override
+  public boolean eraseAs(String subject, List<Long> positions) {
+    SubjectMetadata.checkName(subject);
+    lock.lock();
+    try {
+      positions.forEach(position -> erase(all.get(position.intValue()), subject));
+      return true;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void erase(RecordedEvent event, String subject) {
+    RecordedEvent erased = SubjectMetadata.erased(event, subject);
+    all.set((int) event.position(), erased);
+    stream(event.stream()).replace(erased);
   }
 
   private AppendResult record(List<StreamAppend> writes) {

@@ -30,6 +30,14 @@ public interface EventSerializer {
   boolean knows(String type);
 
   /**
+   * Returns whether a decision may skip an erased event of a stored type, if {@link #read} returns
+   * no replacement for it. Otherwise the decision fails.
+   */
+  default boolean skipsErased(String type) {
+    return !knows(type);
+  }
+
+  /**
    * Returns the current version of a type that {@link #typesOf} names, starting at 1. The version
    * must increase whenever {@link #read} converts stored events of the type differently, because
    * the toolkit compares versions to detect outdated state that was derived from those events.

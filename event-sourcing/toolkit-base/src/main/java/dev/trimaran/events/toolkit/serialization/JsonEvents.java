@@ -8,7 +8,6 @@ import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.json.ExactTree;
 import dev.trimaran.json.ValueException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -52,33 +51,24 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class JsonEvents implements EventSerializer {
 
-  private record Tags(Map<Class<?>, Function<Object, List<String>>> functions, int version) {}
-
   /** Holds a value whose JSON is not an object, such as a Kotlin value class, outside an event. */
   private static final String WRAPPED = "$value";
 
   private final ValueMapper values;
   private final JsonMapper mapper;
   private final EventTypes types;
-  private final Tags tags;
-  private final Map<Class<?>, Function<Object, @Nullable String>> subjects;
+  private final Labels labels;
   private final Upcasters upcasters;
   private final boolean strict;
 
   private volatile @Nullable Map<String, String> conversions;
 
   private JsonEvents(
-      ValueMapper values,
-      EventTypes types,
-      Tags tags,
-      Map<Class<?>, Function<Object, @Nullable String>> subjects,
-      Upcasters upcasters,
-      boolean strict) {
+      ValueMapper values, EventTypes types, Labels labels, Upcasters upcasters, boolean strict) {
     this.values = values;
     this.mapper = values.base();
     this.types = types;
-    this.tags = tags;
-    this.subjects = subjects;
+    this.labels = labels;
     this.upcasters = upcasters;
     this.strict = strict;
   }
@@ -91,29 +81,33 @@ public final class JsonEvents implements EventSerializer {
    */
   public static JsonEvents of(Class<?>... events) {
     return new JsonEvents(
-        ValueMapper.DEFAULT,
-        EventTypes.of(List.of(events)),
-        new Tags(Map.of(), 1),
-        Map.of(),
-        Upcasters.NONE,
-        true);
+        ValueMapper.DEFAULT, EventTypes.of(List.of(events)), Labels.NONE, Upcasters.NONE, true);
   }
 
   // ---- how events are written
 
   /**
-   * Sets the function that computes the tags for events of a class. Queries select events by these
-   * tags. The function replaces any earlier function for the same events. It is also applied to
-   * stored events, so its result must depend only on the event. When you change it, increase the
-   * {@linkplain #tagVersion(int) tag version}.
+   * Adds a function that computes tags for the events of a class or a sealed interface. Queries
+   * select events by these tags. If several functions apply, an event gets the tags of all of them,
+   * starting with those of the last one. A function is also applied to stored events, so its result
+   * must depend only on the event. When you add or change one, increase the {@linkplain
+   * #tagVersion(int) tag version}.
    */
   public <E> JsonEvents tagged(Class<E> event, Function<E, List<String>> tagger) {
-    var updatedTags = new HashMap<>(tags.functions);
-    for (Class<?> each : types.classesOf(event)) {
-      updatedTags.put(each, value -> tagger.apply(event.cast(value)));
-    }
-    return new JsonEvents(
-        values, types, new Tags(updatedTags, tags.version), subjects, upcasters, strict);
+    return with(labels.tagged(types.classesOf(event), value -> tagger.apply(event.cast(value))));
+  }
+
+  private JsonEvents with(Labels changed) {
+    return new JsonEvents(values, types, changed, upcasters, strict);
+  }
+
+  /**
+   * Checks that each of the classes has tags, or that any class has if the list is empty.
+   *
+   * @hidden for the toolkit's own packages
+   */
+  public void requireTagged(List<Class<?>> queried) {
+    labels.requireTagged(queried);
   }
 
   /**
@@ -141,27 +135,25 @@ public final class JsonEvents implements EventSerializer {
    */
   public JsonEvents tagVersion(int version) {
     Checks.argument(version >= 1, "the tag version must be at least 1, but is " + version);
-    return new JsonEvents(
-        values, types, new Tags(tags.functions, version), subjects, upcasters, strict);
+    return with(labels.withTagVersion(version));
   }
 
   @Override
   public int tagVersion() {
-    return tags.version;
+    return labels.tagVersion();
   }
 
   /**
    * Names the person whom the events of a class are about, so that {@code EventStore.forget} can
    * erase them. The name itself is not erased, so use an opaque ID of at most 1,024 bytes. The
-   * function returns null for an event without personal data, and replaces any earlier function for
-   * the same events. It does not affect events that are already stored.
+   * function returns null for an event without personal data. A function for a class overrides an
+   * earlier one for its sealed interface.
+   *
+   * @throws IllegalArgumentException if the class or one of its subtypes already has a function
    */
   public <E> JsonEvents subject(Class<E> event, Function<E, @Nullable String> subject) {
-    Map<Class<?>, Function<Object, @Nullable String>> updated = new HashMap<>(subjects);
-    for (Class<?> each : types.classesOf(event)) {
-      updated.put(each, value -> subject.apply(event.cast(value)));
-    }
-    return new JsonEvents(values, types, tags, updated, upcasters, strict);
+    var function = new Labels.SubjectFunction(event, value -> subject.apply(event.cast(value)));
+    return with(labels.subject(types.classesOf(event), function));
   }
 
   /**
@@ -169,7 +161,7 @@ public final class JsonEvents implements EventSerializer {
    * name.
    */
   public JsonEvents named(Class<?> event, String type) {
-    return new JsonEvents(values, types.renamed(event, type), tags, subjects, upcasters, strict);
+    return new JsonEvents(values, types.renamed(event, type), labels, upcasters, strict);
   }
 
   /**
@@ -184,7 +176,7 @@ public final class JsonEvents implements EventSerializer {
   }
 
   JsonEvents with(ValueMapper custom) {
-    return new JsonEvents(custom, types, tags, subjects, upcasters, strict);
+    return new JsonEvents(custom, types, labels, upcasters, strict);
   }
 
   @Override
@@ -287,13 +279,31 @@ public final class JsonEvents implements EventSerializer {
   /**
    * Declares what to return in place of an erased event of the given class. An event's data is
    * erased when the person that it is about (its {@linkplain Subject data subject}) is erased from
-   * the store. By default, erased events are skipped.
+   * the store. A decision fails on an erased event unless it has a replacement or is {@linkplain
+   * #skippingForgotten skipped}.
    *
    * @param replacement a function that creates the replacement from the recorded event, whose data
    *     is empty
    */
   public <E> JsonEvents forgotten(
       Class<E> event, Function<RecordedEvent, ? extends E> replacement) {
+    return whenErased(event, replacement);
+  }
+
+  /**
+   * Declares that decisions do not need the erased events of a class or a sealed interface, so that
+   * they skip those events instead of failing. See also {@link #forgotten}.
+   */
+  public JsonEvents skippingForgotten(Class<?> event) {
+    return whenErased(event, null);
+  }
+
+  @Override
+  public boolean skipsErased(String type) {
+    return !knows(type) || upcasters.isRemoved(type) || upcasters.skipsErased(type, types);
+  }
+
+  private JsonEvents whenErased(Class<?> event, @Nullable Function<RecordedEvent, ?> replacement) {
     Upcasters since = upcasters;
     for (Class<?> each : types.classesOf(event)) {
       since = since.erasedReplacements(each, replacement);
@@ -306,11 +316,11 @@ public final class JsonEvents implements EventSerializer {
    * because state that is rebuilt without them may be wrong.
    */
   public JsonEvents ignoringUnknown() {
-    return new JsonEvents(values, types, tags, subjects, upcasters, false);
+    return new JsonEvents(values, types, labels, upcasters, false);
   }
 
   private JsonEvents since(Upcasters since) {
-    return new JsonEvents(values, types, tags, subjects, since, strict);
+    return new JsonEvents(values, types, labels, since, strict);
   }
 
   /** Returns the current version of an event type, starting at 1. */
@@ -358,13 +368,8 @@ public final class JsonEvents implements EventSerializer {
           ContentType.JSON,
           encoded.data(),
           EventMetadata.write(
-              mapper,
-              id,
-              context,
-              encoded.version(),
-              event.getClass(),
-              subjects.getOrDefault(event.getClass(), unused -> null).apply(event)),
-          tags.functions.getOrDefault(event.getClass(), unused -> List.of()).apply(event));
+              mapper, id, context, encoded.version(), event.getClass(), labels.subjectOf(event)),
+          labels.tagsOf(event));
     } catch (JacksonException e) {
       throw new SerializationException(
           event.getClass().getName() + " cannot be written as JSON: " + e.getOriginalMessage(), e);
@@ -532,7 +537,7 @@ public final class JsonEvents implements EventSerializer {
 
   @Override
   public List<String> subjectTypes() {
-    return subjects.keySet().stream()
+    return labels.subjects().keySet().stream()
         .flatMap(event -> typesOf(event).stream())
         .distinct()
         .sorted()
@@ -541,7 +546,7 @@ public final class JsonEvents implements EventSerializer {
 
   @Override
   public List<String> taggedTypes() {
-    return tags.functions.keySet().stream()
+    return labels.taggers().keySet().stream()
         .flatMap(type -> typesOf(type).stream())
         .distinct()
         .sorted()

@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -35,14 +36,14 @@ final class Upcasters {
   private final Map<String, List<Step>> steps;
   private final Map<String, String> renamed;
   private final Set<String> removed;
-  private final Map<Class<?>, Function<RecordedEvent, ?>> erasedReplacements;
+  private final Map<Class<?>, Optional<Function<RecordedEvent, ?>>> erasedReplacements;
   private final List<OldForm> oldForms;
 
   private Upcasters(
       Map<String, List<Step>> steps,
       Map<String, String> renamed,
       Set<String> removed,
-      Map<Class<?>, Function<RecordedEvent, ?>> erasedReplacements,
+      Map<Class<?>, Optional<Function<RecordedEvent, ?>>> erasedReplacements,
       List<OldForm> oldForms) {
     this.steps = steps;
     this.renamed = renamed;
@@ -102,11 +103,11 @@ final class Upcasters {
 
   /**
    * Returns a copy with a function that creates a substitute for an erased event of the given
-   * class. An event is erased when the personal data in it has been destroyed.
+   * class, or with null if such events are skipped.
    */
-  Upcasters erasedReplacements(Class<?> event, Function<RecordedEvent, ?> factory) {
+  Upcasters erasedReplacements(Class<?> event, @Nullable Function<RecordedEvent, ?> factory) {
     var updated = new HashMap<>(erasedReplacements);
-    updated.put(event, factory);
+    updated.put(event, Optional.ofNullable(factory));
     return new Upcasters(steps, renamed, removed, updated, oldForms);
   }
 
@@ -143,9 +144,20 @@ final class Upcasters {
    * no replacement is declared.
    */
   List<Object> replacement(RecordedEvent event, @Nullable Class<?> eventClass) {
-    Function<RecordedEvent, ?> factory =
-        eventClass == null ? null : erasedReplacements.get(eventClass);
-    return factory == null ? List.of() : List.of(factory.apply(event));
+    return eventClass == null
+        ? List.of()
+        : erasedReplacements
+            .getOrDefault(eventClass, Optional.empty())
+            .map(factory -> List.<Object>of(factory.apply(event)))
+            .orElse(List.of());
+  }
+
+  /** Returns whether a class into which a stored type is converted skips its erased events. */
+  boolean skipsErased(String type, EventTypes types) {
+    return erasedReplacements.entrySet().stream()
+        .anyMatch(declared ->
+            declared.getValue().isEmpty()
+                && sourceTypes(types.nameOf(declared.getKey())).contains(type));
   }
 
   /** Returns the current name of a type, following all renames. */
@@ -229,10 +241,10 @@ final class Upcasters {
       describe(type, reached);
       described.put(type, String.join(", ", reached));
     }
-    for (Class<?> replaced : erasedReplacements.keySet()) {
-      String name = types.nameOf(replaced);
+    for (var replaced : erasedReplacements.entrySet()) {
+      String name = types.nameOf(replaced.getKey());
       for (String type : sourceTypes(name)) {
-        if (currentName(type).equals(name)) {
+        if (currentName(type).equals(name) && replaced.getValue().isPresent()) {
           described.put("$erased:" + type, "replaced");
         }
       }

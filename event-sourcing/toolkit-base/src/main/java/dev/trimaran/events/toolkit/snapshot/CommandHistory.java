@@ -1,5 +1,6 @@
 package dev.trimaran.events.toolkit.snapshot;
 
+import dev.trimaran.events.toolkit.limits.EventIds;
 import dev.trimaran.events.toolkit.limits.Reads;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.AppendResult;
@@ -104,7 +105,7 @@ final class CommandHistory {
   private boolean isInStream(UUID id, long first) {
     for (long next = first; next <= snapshotRevision; ) {
       Page page = log.read(Read.stream(stream).from(next));
-      if (page.events().stream().anyMatch(event -> event.id().equals(id))) {
+      if (page.events().stream().anyMatch(event -> EventIds.isSame(event.id(), id))) {
         return true;
       }
       next = page.end() ? Long.MAX_VALUE : page.next();

@@ -8,7 +8,6 @@ import dev.trimaran.events.toolkit.serialization.Shredded;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -66,8 +65,11 @@ record Provenance(
 
   static String conversion(EventSerializer events, String type) {
     String declared = events.conversions().get(type);
-    if (declared != null || type.startsWith(ERASED)) {
-      return Objects.requireNonNullElse(declared, "");
+    if (declared != null) {
+      return declared;
+    }
+    if (type.startsWith(ERASED)) {
+      return events.skipsErased(type.substring(ERASED.length())) ? "" : "undeclared";
     }
     if (!events.knows(type)) {
       return "unknown"; // The state lacks these events, which a later version may read.

@@ -57,6 +57,9 @@ public final class SnapshotSession<S> {
   /** Whether the head may be an only copy that a new snapshot would not include unchanged. */
   private boolean preservesHead;
 
+  /** Whether a snapshot was found that is either the only copy or older than a deletion. */
+  private boolean mayNeedSnapshot;
+
   /** Whether a new snapshot would differ from the head. */
   private boolean isUnsaved;
 
@@ -103,6 +106,7 @@ public final class SnapshotSession<S> {
     types.clear();
     anyType = false;
     preservesHead = false;
+    mayNeedSnapshot = false;
     isUnsaved = false;
     readHead();
     StoredSnapshot newest = head;
@@ -133,6 +137,7 @@ public final class SnapshotSession<S> {
         newest != null && relation == Relation.ONLY_COPY && problemOf(newest) == null;
     List<StoredSnapshot> copies =
         usesHead ? List.of(Objects.requireNonNull(newest)) : onlyCopies(truncated);
+    boolean lacksState = copies.isEmpty() && (mayNeedSnapshot || truncated.hasLostEvents());
     if (truncated.hasChanged()) {
       return null;
     }
@@ -143,6 +148,9 @@ public final class SnapshotSession<S> {
         preservesHead &= !usesHead || !isCurrent(copy);
         return use(copy, page);
       }
+    }
+    if (lacksState && !store.settings().replaysRemainingEvents(initial)) {
+      throw UnusableSnapshotException.missing(stream, from, initial);
     }
     return recover(copies, page);
   }
@@ -168,23 +176,9 @@ public final class SnapshotSession<S> {
         truncated.predecessors(stored).stream()
             .filter(earlier -> truncated.relationOf(earlier) == Relation.ONLY_COPY)
             .findFirst()
-            .ifPresentOrElse(
-                copies::add,
-                () ->
-                    warn(
-                        stored,
-                        "is ignored, because the log has lost its last event."
-                            + " Check that the remaining events suffice"));
+            .ifPresent(copies::add);
       } else if (relation == Relation.UNKNOWN) {
-        warn(
-            stored,
-            "is ignored, because its last event is gone and the stream may have been deleted."
-                + " When you truncate a stream, keep that event");
-      } else if (relation == Relation.ONLY_COPY && hasGap(stored) && stored.provenance() == null) {
-        // The release that wrote this snapshot also decided on the remaining events alone.
-        warn(
-            stored,
-            "is ignored, because later events are gone too. Check that the remaining events suffice");
+        mayNeedSnapshot = true;
       } else if (relation == Relation.ONLY_COPY) {
         copies.add(stored);
       }

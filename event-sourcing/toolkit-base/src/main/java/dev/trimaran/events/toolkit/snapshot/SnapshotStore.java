@@ -11,6 +11,7 @@ import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.KnownEvent;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
+import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.log.StreamAppend;
 import dev.trimaran.events.toolkit.serialization.PlainJson;
@@ -359,5 +360,14 @@ public final class SnapshotStore {
   /** Returns the number of snapshots that could not be written or read. */
   public long failures() {
     return failures.get();
+  }
+
+  /**
+   * Returns a request for the snapshots of a stream, including those that have been replaced.
+   *
+   * @hidden for the toolkit's own packages
+   */
+  public static Read readAll(String stream) {
+    return TruncatedStream.query(List.of(StoredSnapshot.tagOf(stream))).upToDate();
   }
 }

@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * the stream's metadata shows that the stream was not deleted, and an edit of the metadata can
  * remove that evidence.
  *
- * <p>The same exception is thrown if events after the snapshot are gone too, or if the decider has
- * no snapshots.
+ * <p>The same exception is thrown if events after the snapshot are gone too, or if the stream has
+ * no snapshot; see {@link #replayingRemainingEvents}.
  *
  * <p>Do not truncate streams while a release before 0.6.0 shares the log. Such a release recognizes
  * only a snapshot's last 256 event IDs once their events are gone, and cannot read a snapshot with
@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A snapshot of another schema is found by a query, which needs permission to read all events.
  * If a release before 0.6.0 saved it, it is found only if its schema has one of the three previous
  * snapshot versions, or occurs among the eight snapshots on either side of the stream's first
- * remaining event. If no snapshot is found, the state is built from the remaining events.
+ * remaining event.
  *
  * <p>A state that exceeds the size limit of an event gets a warning instead of a snapshot. In a
  * transaction, only a command that appends events saves one. Queries and projections do not use
@@ -165,8 +165,8 @@ public final class Snapshots {
   }
 
   /**
-   * Returns a copy that builds a state from the remaining events of a truncated stream if its
-   * snapshot can be neither used nor {@linkplain #recovering recovered}. Declare this if truncated
+   * Returns a copy that builds a state from the remaining events of a truncated stream if it has no
+   * snapshot that can be used or {@linkplain #recovering recovered}. Declare this if truncated
    * streams begin with a summary event, or if only recent events matter.
    */
   public Snapshots replayingRemainingEvents(Class<?> state) {
@@ -213,7 +213,7 @@ public final class Snapshots {
   }
 
   boolean replaysRemainingEvents(Object initial) {
-    return replayed.stream().anyMatch(type -> type.isInstance(initial));
+    return replayed.stream().anyMatch(type -> type == Object.class || type.isInstance(initial));
   }
 
   /** Returns the level at which to log a warning, so that repetitions do not flood the log. */

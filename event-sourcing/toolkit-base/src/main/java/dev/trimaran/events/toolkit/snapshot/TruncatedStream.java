@@ -96,7 +96,7 @@ final class TruncatedStream {
         .toList();
   }
 
-  private static Read query(List<String> tags) {
+  static Read query(List<String> tags) {
     var item = new EventQuery.Item(List.of(StoredSnapshot.TYPE), tags);
     return Read.matching(new EventQuery(List.of(item))).atMost(SAMPLE);
   }
@@ -146,6 +146,11 @@ final class TruncatedStream {
     return event.revision() >= first
         ? hasEvent(event)
         : relationOfHidden(event.revision()) == Relation.ONLY_COPY;
+  }
+
+  /** Returns whether the metadata shows that more than a deletion has hidden the first events. */
+  boolean hasLostEvents() {
+    return relationOfHidden(first - 1) == Relation.ONLY_COPY;
   }
 
   /** Classifies a snapshot whose last event is gone, and so cannot vouch for the snapshot. */

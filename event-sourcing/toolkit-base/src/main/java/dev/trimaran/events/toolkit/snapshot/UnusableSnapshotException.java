@@ -1,8 +1,13 @@
 package dev.trimaran.events.toolkit.snapshot;
 
+import java.util.Collection;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Thrown when the state of a stream is unknown, because its first events are gone and their
- * snapshot cannot be used. Nothing has been written. See {@link Snapshots#recovering}.
+ * snapshot is missing or cannot be used. Nothing has been written. See {@link
+ * Snapshots#recovering}.
  */
 public final class UnusableSnapshotException extends IllegalStateException {
 
@@ -10,5 +15,18 @@ public final class UnusableSnapshotException extends IllegalStateException {
 
   UnusableSnapshotException(String message) {
     super(message);
+  }
+
+  static UnusableSnapshotException missing(String stream, long first, @Nullable Object initial) {
+    // The class of a collection of the JDK is often private.
+    boolean hasName = initial != null && !(initial instanceof Collection || initial instanceof Map);
+    return new UnusableSnapshotException(
+        """
+        the state of stream %s is unknown, because its events before revision %s are gone and no \
+        snapshot is known to include them. If the remaining events suffice, declare \
+        store.keeping(Snapshots.NONE.replayingRemainingEvents(%s.class)). Otherwise restore the \
+        events, and call store.snapshot before you truncate\
+        """
+            .formatted(stream, first, hasName ? initial.getClass().getSimpleName() : "Object"));
   }
 }
