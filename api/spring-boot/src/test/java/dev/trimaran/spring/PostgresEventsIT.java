@@ -1,7 +1,6 @@
 package dev.trimaran.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.trimaran.events.toolkit.EventStore;
@@ -16,12 +15,12 @@ import dev.trimaran.spring.events.EventHandler;
 import dev.trimaran.spring.events.TransactionalEvents;
 import dev.trimaran.testsupport.Await;
 import dev.trimaran.testsupport.PostgresServer;
+import java.lang.invoke.MethodHandles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
-import java.util.function.BiConsumer;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -38,13 +37,10 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerA
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
+import org.springframework.context.support.DefaultLifecycleProcessor;
+import org.springframework.core.SpringProperties;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.DataSourceTransactionManager;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
-import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.transaction.annotation.Transactional;
-import org.springframework.transaction.support.TransactionSynchronization;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** The event log in the application's PostgreSQL database, whose pool has only one connection. */
@@ -86,34 +82,26 @@ class PostgresEventsIT {
   }
 
   @Test
-  void onlyTransactionalEventsJoinTheTransaction() throws Exception {
-    String url = server.newDatabase();
-    DataSource proxy = new TransactionAwareDataSourceProxy(new DriverManagerDataSource(url));
-    for (var runner :
-        List.of(
-            application(url),
-            application(url)
-                .withBean(DataSource.class, () -> proxy)
-                .withPropertyValues(PREFIX + "schema=second"))) {
-      runner.run(context -> {
-        EventStore store = context.getBean(EventStore.class);
-        TransactionalEvents events = context.getBean(TransactionalEvents.class);
-        TransactionTemplate transactions = context.getBean(TransactionTemplate.class);
-        transactions.executeWithoutResult(transaction -> {
-          open(store, "plain");
-          open(events.store(), "discarded");
-          assertThat(events.store().read("discarded")).hasSize(1);
-          transaction.setRollbackOnly();
-        });
-        transactions.executeWithoutResult(transaction -> open(events.store(), "committed"));
-        assertThat(store.read("plain")).hasSize(1);
-        assertThat(store.read("discarded")).isEmpty();
-        assertThat(store.read("committed")).hasSize(1);
-        assertThatThrownBy(events::store).hasMessageContaining("needs a transaction");
-        assertThat(context.getBean("eventLogHealthContributor", HealthIndicator.class).health())
-            .extracting("status")
-            .isEqualTo(Status.UP);
-      });
+  void theLogIsHealthy() {
+    application(server.url())
+        .run(context ->
+            assertThat(context.getBean("eventLogHealthContributor", HealthIndicator.class).health())
+                .extracting("status")
+                .isEqualTo(Status.UP));
+  }
+
+  @Test
+  void aTrainingRunConnectsOnlyIfItUsesTheLog() throws Exception {
+    // Spring reads the property once, when it initializes this class, and would halt the JVM.
+    MethodHandles.lookup().ensureInitialized(DefaultLifecycleProcessor.class);
+    SpringProperties.setProperty("spring.context.exit", "onRefresh");
+    try {
+      application("jdbc:postgresql://127.0.0.1:" + FreePorts.pick() + "/absent")
+          .run(context -> assertThat(context).hasNotFailed());
+      application(server.newDatabase())
+          .run(context -> open(context.getBean(EventStore.class), "a"));
+    } finally {
+      SpringProperties.setProperty("spring.context.exit", null);
     }
   }
 
@@ -311,91 +299,5 @@ class PostgresEventsIT {
             assertThat(context).getFailure().hasStackTraceContaining(PREFIX + "enabled=true"));
     application("jdbc:h2:mem:")
         .run(context -> assertThat(context).getFailure().hasMessageContaining("PostgreSQL"));
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void anAppendIsStoredOrRolledBackInEveryPhase(boolean autoCommit) throws Exception {
-    application(server.newDatabase())
-        .withPropertyValues(
-            "spring.datasource.hikari.auto-commit=" + autoCommit,
-            "spring.datasource.hikari.schema=public")
-        .run(context -> {
-          TransactionalEvents events = context.getBean(TransactionalEvents.class);
-          TransactionTemplate transactions = context.getBean(TransactionTemplate.class);
-          for (String stream : List.of("commit", "rollback")) {
-            BiConsumer<EventStore, String> append =
-                (store, phase) ->
-                    store.append(stream, ExpectedRevision.ANY, List.of(new Opened(phase)));
-            transactions.executeWithoutResult(status -> {
-              EventStore early = events.store();
-              TransactionSynchronizationManager.registerSynchronization(
-                  new TransactionSynchronization() {
-                    @Override
-                    public void flush() {
-                      append.accept(context.getBean(EventStore.class), "flush");
-                    }
-
-                    @Override
-                    public void beforeCompletion() {
-                      append.accept(events.store(), "before");
-                    }
-
-                    @Override
-                    public void afterCommit() {
-                      append.accept(events.store(), "committed");
-                    }
-
-                    @Override
-                    public void afterCompletion(int outcome) {
-                      append.accept(early, "kept");
-                      transactions.executeWithoutResult(
-                          inner -> append.accept(events.store(), "nested"));
-                    }
-                  });
-              if (stream.equals("rollback")) {
-                status.setRollbackOnly();
-              }
-            });
-          }
-          EventStore store = context.getBean(EventStore.class);
-          assertThat(store.read("commit"))
-              .extracting("owner")
-              .containsExactly("flush", "before", "committed", "kept", "nested");
-          assertThat(store.read("rollback"))
-              .extracting("owner")
-              .containsExactly("flush", "kept", "nested");
-        });
-  }
-
-  @Test
-  void rejectsTheTransactionOfAnotherDatabaseAndAnUnknownPhase() {
-    application(server.url())
-        .run(context -> {
-          TransactionalEvents events = context.getBean(TransactionalEvents.class);
-          DataSource database = context.getBean(DataSource.class);
-          new TransactionTemplate(
-                  new DataSourceTransactionManager(new DriverManagerDataSource(server.url())))
-              .executeWithoutResult(status -> {
-                new JdbcTemplate(database).execute("SELECT 1");
-                assertThatThrownBy(events::store)
-                    .hasMessageContaining("not in the event log's database");
-              });
-          var late =
-              new TransactionSynchronization() {
-                @Override
-                public void afterCommit() {
-                  events.store();
-                }
-              };
-          assertThatThrownBy(() ->
-                  new TransactionTemplate(new DataSourceTransactionManager(database))
-                      .executeWithoutResult(status -> {
-                        open(events.store(), "own-manager");
-                        TransactionSynchronizationManager.registerSynchronization(late);
-                      }))
-              .hasMessageContaining("already committed");
-          assertThat(context.getBean(EventStore.class).read("own-manager")).hasSize(1);
-        });
   }
 }

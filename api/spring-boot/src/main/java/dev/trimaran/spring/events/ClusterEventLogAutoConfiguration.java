@@ -32,6 +32,7 @@ class ClusterEventLogAutoConfiguration {
       // A test cluster sets trimaran.events.endpoints if it runs an event store.
       return selection(context).hasCluster()
           && !selection(context).isTestCluster()
+          && !(isTemporary(selection(context)) && TemporaryEvents.areUnneeded(context))
           && !new OnEventLogProperties().getMatchOutcome(context, metadata).isMatch();
     }
   }
@@ -60,14 +61,23 @@ class ClusterEventLogAutoConfiguration {
                 + " use the trimaran.cluster properties to configure the connection");
       }
     }
-    Binder binder = Binder.get(environment);
-    if (new ClusterSelection(environment, beans).isEmbedded()
-        && !binder.bind("trimaran.cluster.embedded.directory", String.class).isBound()
-        && binder.bind("trimaran.events.in-memory", Boolean.class).isBound()) {
+    if (isTemporary(new ClusterSelection(environment, beans))
+        && (!TemporaryEvents.areAllowed(beans)
+            || Binder.get(environment)
+                .bind("trimaran.events.in-memory", Boolean.class)
+                .isBound())) {
       throw new IllegalStateException(
-          "trimaran.events.in-memory is false, but a temporary node loses its events:"
-              + " set trimaran.cluster.embedded.directory");
+          "trimaran.cluster.uri is embedded, and a node without a directory loses its events when the"
+              + " application stops: set trimaran.cluster.embedded.directory=data/trimaran, or accept"
+              + " the loss with trimaran.events.in-memory=true");
     }
     return trimaran.events();
+  }
+
+  private static boolean isTemporary(ClusterSelection selection) {
+    return selection.isEmbedded()
+        && !Binder.get(selection.environment())
+            .bind("trimaran.cluster.embedded.directory", String.class)
+            .isBound();
   }
 }

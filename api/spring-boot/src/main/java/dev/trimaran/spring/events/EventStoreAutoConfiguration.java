@@ -35,7 +35,10 @@ import org.springframework.boot.context.properties.source.MutuallyExclusiveConfi
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
+import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.util.Assert;
 
 /**
  * Auto-configures the event store beans. The {@link EventLog} is created from the properties. The
@@ -53,8 +56,21 @@ import org.springframework.core.env.Environment;
 @EnableConfigurationProperties(EventStoreProperties.class)
 class EventStoreAutoConfiguration {
 
-  private static final System.Logger LOG =
-      System.getLogger(EventStoreAutoConfiguration.class.getName());
+  /** Applies also to a PostgreSQL log that the application defines without the properties. */
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(DataSourceUtils.class)
+  static class Transactions {
+    @Bean
+    static TransactionPhases trimaranTransactionPhases() {
+      return new TransactionPhases();
+    }
+
+    @Bean
+    static JoinedTransactions trimaranJoinedTransactions(
+        TransactionPhases phases, ObjectProvider<PostgresConnections> connections) {
+      return new JoinedTransactions(phases, connections);
+    }
+  }
 
   @Bean
   @ConditionalOnMissingBean
@@ -80,8 +96,8 @@ class EventStoreAutoConfiguration {
   }
 
   /**
-   * Creates an in-memory log if the application defines events but configures no event store. This
-   * mirrors Spring Boot's fallback to an embedded database.
+   * Creates an in-memory log if a test defines events but configures no event store. Outside a
+   * test, it fails the start.
    */
   @Bean
   @ConditionalOnMissingBean
@@ -96,12 +112,12 @@ class EventStoreAutoConfiguration {
         && !environment.containsProperty("trimaran.events.in-memory")) {
       throw BuildTimeChoice.conflict("trimaran.cluster.uri", "in memory");
     }
-    LOG.log(
-        System.Logger.Level.WARNING,
-        "Events are kept in memory and will be lost when the application stops. Set"
-            + " trimaran.events.postgresql.enabled,"
-            + " trimaran.events.directory or trimaran.events.endpoints to keep them, or"
-            + " trimaran.events.in-memory=true to confirm this choice.");
+    Assert.state(
+        TemporaryEvents.areAllowed(beans),
+        "the application defines events, but no property selects their store: set"
+            + " trimaran.events.postgresql.enabled=true, trimaran.events.directory=data/events,"
+            + " trimaran.events.endpoints=HOST:2113 or trimaran.cluster.uri=trimaran://HOST. If the"
+            + " events may be lost when the application stops, set trimaran.events.in-memory=true");
     return clock.open(MemoryEventLog::new);
   }
 
@@ -188,9 +204,15 @@ class EventStoreAutoConfiguration {
 
   @Bean
   ReadModelSetup trimaranReadModelSetup(
-      ConfigurableListableBeanFactory beans, EventStoreProperties properties) {
+      ConfigurableListableBeanFactory beans,
+      EventStoreProperties properties,
+      Environment environment) {
     var setup = new ReadModelSetup(beans, properties);
-    if (AfterMigrations.waitingJpa(beans).length > 0) {
+    // If Hibernate manages the schema, even a training run has a database and needs the tables.
+    boolean needsTables =
+        !TrainingRun.isActive()
+            || !environment.getProperty("spring.jpa.hibernate.ddl-auto", "none").equals("none");
+    if (needsTables && AfterMigrations.waitingJpa(beans).length > 0) {
       setup.beforeJpa(() -> earlyProjector(beans));
     }
     return setup;

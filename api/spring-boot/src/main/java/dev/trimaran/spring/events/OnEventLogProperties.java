@@ -32,14 +32,17 @@ final class OnEventLogProperties extends SpringBootCondition {
   }
 
   /**
-   * Matches if no property suggests that the user wants a durable store, so that falling back to an
-   * in-memory store is safe. If credentials, TLS or {@code in-memory=false} are set without
+   * Matches if no property suggests that the user wants a durable store, so that a test can fall
+   * back to an in-memory store. If credentials, TLS or {@code in-memory=false} are set without
    * endpoints, the configuration is incomplete, and the fallback would hide that mistake.
    */
   static final class None extends SpringBootCondition {
     @Override
     public ConditionOutcome getMatchOutcome(
         ConditionContext context, AnnotatedTypeMetadata metadata) {
+      if (TemporaryEvents.areUnneeded(context)) {
+        return ConditionOutcome.noMatch(MESSAGE.because("the application defines an EventStore"));
+      }
       Binder binder = Binder.get(context.getEnvironment());
       return Stream.of(
               "username",

@@ -31,7 +31,7 @@ class PostgresEventLogAutoConfiguration {
 
   private static final String ENABLED = "trimaran.events.postgresql.enabled";
 
-  /** Rejects an incomplete configuration, which would otherwise keep the events in memory. */
+  /** Rejects an incomplete configuration, which would otherwise select another store. */
   static final class Enabled implements Condition {
     @Override
     public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
@@ -121,7 +121,10 @@ class PostgresEventLogAutoConfiguration {
     log = set("postgresql.lock-timeout", options.lockTimeout(), log::lockTimeout);
     log = set("postgresql.poll-interval", options.pollInterval(), log::pollInterval);
     var configured = set("timeout", properties.timeout(), log::timeout);
-    return clock.open(source -> configured.clock(source).open());
+    return clock.open(source ->
+        TrainingRun.isActive()
+            ? configured.clock(source).openLazily()
+            : configured.clock(source).open());
   }
 
   private static <T, B> B set(String property, T value, Function<T, B> setter) {
@@ -133,17 +136,10 @@ class PostgresEventLogAutoConfiguration {
   }
 
   @Bean
-  static TransactionPhases trimaranTransactionPhases() {
-    return new TransactionPhases();
-  }
-
-  @Bean
   TransactionalEvents trimaranTransactionalEvents(
       ObjectProvider<EventStore> stores,
-      ObjectProvider<PostgresConnections> connections,
-      TransactionPhases phases) {
-    PostgresConnections postgres = connections.getIfAvailable();
-    return new TransactionalEvents(
-        stores, postgres == null ? null : postgres.application(), phases);
+      JoinedTransactions transactions,
+      EventStoreProperties properties) {
+    return new TransactionalEvents(stores, transactions, properties.inMemory());
   }
 }

@@ -18,9 +18,11 @@ import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionSynchronizationUtils;
+import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -29,6 +31,9 @@ import org.springframework.util.ReflectionUtils;
  * nothing commits that connection again.
  */
 final class TransactionPhases implements BeanPostProcessor {
+  private static final List<String> BOUNDARIES =
+      List.of(TransactionTemplate.class.getName(), TransactionAspectSupport.class.getName());
+
   /**
    * The latest transaction of each connection holder. Only the transaction and its stores keep it
    * reachable.
@@ -38,23 +43,33 @@ final class TransactionPhases implements BeanPostProcessor {
 
   private volatile boolean hasJta;
 
+  /** An application without a PostgreSQL log should not pay for each transaction. */
+  private volatile boolean isTracking;
+
   /** One transaction. It learns of its end before the application's own listeners do. */
   static final class Transaction implements TransactionSynchronization {
-    private static final Transaction ENDED = new Transaction(() -> {});
+    private static final Transaction ENDED = new Transaction(() -> {}, false);
 
     static {
       ENDED.hasEnded = true;
     }
 
     private final Runnable flush;
+    private final boolean isReadOnly;
     private volatile boolean hasEnded;
+    private boolean isFlushing;
 
-    private Transaction(Runnable flush) {
+    private Transaction(Runnable flush, boolean isReadOnly) {
       this.flush = flush;
+      this.isReadOnly = isReadOnly;
     }
 
     boolean hasEnded() {
       return hasEnded;
+    }
+
+    boolean canWrite() {
+      return !isReadOnly && !hasEnded;
     }
 
     /**
@@ -63,11 +78,17 @@ final class TransactionPhases implements BeanPostProcessor {
      * one.
      */
     void flushEntities() {
-      if (!isCalledFrom(
-          frame ->
+      if (isFlushing
+          || isCalledFrom(frame ->
               frame.getClassName().startsWith("org.hibernate.")
                   || frame.getClassName().startsWith("org.eclipse.persistence."))) {
+        return;
+      }
+      isFlushing = true;
+      try {
         flush.run();
+      } finally {
+        isFlushing = false;
       }
     }
 
@@ -89,6 +110,10 @@ final class TransactionPhases implements BeanPostProcessor {
 
   private static boolean isCalledFrom(Predicate<StackWalker.StackFrame> caller) {
     return StackWalker.getInstance().walk(frames -> frames.anyMatch(caller));
+  }
+
+  void startTracking() {
+    isTracking = true;
   }
 
   @Override
@@ -116,7 +141,8 @@ final class TransactionPhases implements BeanPostProcessor {
 
     @Override
     public void afterBegin(TransactionExecution execution, @Nullable Throwable failure) {
-      if (failure == null
+      if (isTracking
+          && failure == null
           && execution.isNewTransaction()
           && execution instanceof TransactionStatus status
           && TransactionSynchronizationManager.isSynchronizationActive()
@@ -128,7 +154,8 @@ final class TransactionPhases implements BeanPostProcessor {
   }
 
   private static Transaction track(Runnable flush) {
-    var transaction = new Transaction(flush);
+    var transaction =
+        new Transaction(flush, TransactionSynchronizationManager.isCurrentTransactionReadOnly());
     TransactionSynchronizationManager.registerSynchronization(transaction);
     return transaction;
   }
@@ -142,22 +169,38 @@ final class TransactionPhases implements BeanPostProcessor {
     if (known != null) {
       return Objects.requireNonNullElse(known.get(), Transaction.ENDED);
     }
-    // The transaction manager is not a bean, so only the stack shows the phase.
-    if (isCalledFrom(
-        frame ->
-            frame.getClassName().equals(TransactionSynchronizationUtils.class.getName())
-                && frame.getMethodName().startsWith("invokeAfter"))) {
-      throw new IllegalStateException(
-          "TransactionalEvents cannot tell whether the transaction has already committed: use the"
-              + " EventStore bean, or define a JDBC or JPA transaction manager as a bean");
-    }
     boolean isManaged =
         hasJta
             || !(holder.getConnectionHandle() instanceof SimpleConnectionHandle)
             || Boolean.TRUE.equals(
                 new DirectFieldAccessor(holder).getPropertyValue("transactionActive"));
-    return isManaged && TransactionSynchronizationManager.isActualTransactionActive()
-        ? track(TransactionSynchronizationUtils::triggerFlush)
-        : null;
+    if (!isManaged || !TransactionSynchronizationManager.isActualTransactionActive()) {
+      return null;
+    }
+    // The transaction manager is not a bean, so only the stack shows the phase.
+    if (!isCalledFrom(TransactionPhases::runsListeners)) {
+      return track(TransactionSynchronizationUtils::triggerFlush);
+    }
+    if (isInTransactionalListener()) {
+      throw new IllegalStateException(
+          "the event store cannot tell whether the transaction has already committed: define a JDBC"
+              + " or JPA transaction manager as a bean, or call the store without a transaction");
+    }
+    return Transaction.ENDED;
+  }
+
+  private static boolean runsListeners(StackWalker.StackFrame frame) {
+    return frame.getClassName().equals(TransactionSynchronizationUtils.class.getName())
+        && frame.getMethodName().startsWith("invokeAfter");
+  }
+
+  /** Such a listener may have a new transaction, or take part in the one that has ended. */
+  private static boolean isInTransactionalListener() {
+    return StackWalker.getInstance()
+        .walk(frames ->
+            frames
+                .takeWhile(frame -> !runsListeners(frame))
+                .map(StackWalker.StackFrame::getClassName)
+                .anyMatch(BOUNDARIES::contains));
   }
 }

@@ -1,16 +1,16 @@
 package dev.trimaran.spring.events;
 
 import dev.trimaran.events.toolkit.EventStore;
+import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
-import javax.sql.DataSource;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.Assert;
 
 /**
- * Appends events to the PostgreSQL log inside Spring's current transaction, so that they commit or
- * roll back with the application's own rows. The {@link EventStore} bean never joins a transaction.
+ * Requires a transaction on the database of the PostgreSQL log. The {@link EventStore} bean joins
+ * such a transaction too, but commits each append immediately if there is none.
  *
  * <pre>{@code
  * customers.save(customer);
@@ -25,51 +25,40 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 public final class TransactionalEvents {
 
   private final ObjectProvider<EventStore> stores;
-  private final TransactionPhases phases;
-
-  /** Null if a test has replaced the log with an in-memory log. */
-  private final @Nullable DataSource database;
+  private final JoinedTransactions transactions;
+  private final boolean isInMemory;
 
   TransactionalEvents(
-      ObjectProvider<EventStore> stores, @Nullable DataSource database, TransactionPhases phases) {
-    this.phases = phases;
+      ObjectProvider<EventStore> stores, JoinedTransactions transactions, boolean isInMemory) {
     this.stores = stores;
-    this.database = database;
+    this.transactions = transactions;
+    this.isInMemory = isInMemory;
   }
 
   /**
    * Returns an event store that reads and appends in the current transaction. Once that has ended,
-   * the store commits each append immediately.
+   * the store behaves like the {@code EventStore} bean.
    *
-   * @throws IllegalStateException if the thread has no transaction on the application's DataSource
+   * @throws IllegalStateException if the thread has no transaction on the log's database
    */
   public EventStore store() {
     EventStore store = stores.getObject();
-    ConnectionHolder held =
-        database != null
-                && TransactionSynchronizationManager.getResource(database)
-                    instanceof ConnectionHolder bound
-            ? bound
-            : null;
-    TransactionPhases.Transaction transaction = held == null ? null : phases.of(held);
-    if (transaction == null && !TransactionSynchronizationManager.isActualTransactionActive()) {
-      throw new IllegalStateException(
-          "TransactionalEvents needs a transaction: call it from a @Transactional method, or use"
-              + " the EventStore bean");
+    Optional<EventLog> view =
+        store.log() instanceof PostgresEventLog log ? transactions.any(log) : Optional.empty();
+    if (view.isPresent()) {
+      return store.withLog(view.get());
     }
-    if (database == null) {
+    Assert.state(
+        TransactionSynchronizationManager.isActualTransactionActive(),
+        "TransactionalEvents needs a transaction: call it from a @Transactional method, or use"
+            + " the EventStore bean");
+    if (isInMemory) {
       return store;
     }
-    if (held == null || transaction == null) {
-      throw new IllegalStateException(
-          "the current transaction is not in the event log's database: use the transaction manager"
-              + " of the primary DataSource");
-    }
-    if (!(store.log() instanceof PostgresEventLog log)) {
-      throw new IllegalStateException(
-          "the EventStore bean cannot join a transaction, because its log is not a"
-              + " PostgresEventLog: remove your own EventLog bean");
-    }
-    return store.withLog(new JoinedLog(log, held, transaction));
+    throw new IllegalStateException(
+        store.log() instanceof PostgresEventLog
+            ? "the current transaction is not in the event log's database: use the transaction"
+                + " manager of the primary DataSource"
+            : "TransactionalEvents needs a PostgresEventLog: remove your own EventLog bean");
   }
 }

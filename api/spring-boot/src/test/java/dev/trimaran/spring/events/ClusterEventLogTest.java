@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.mock.env.MockEnvironment;
 
 class ClusterEventLogTest {
@@ -17,18 +18,22 @@ class ClusterEventLogTest {
   @Test
   void aTemporaryNodeIsNotADurableStore() {
     var configuration = new ClusterEventLogAutoConfiguration();
-    var properties =
-        new MockEnvironment()
-            .withProperty("trimaran.cluster.uri", "embedded")
-            .withProperty("trimaran.events.in-memory", "false");
+    var properties = new MockEnvironment().withProperty("trimaran.cluster.uri", "embedded");
+    var test = new DefaultListableBeanFactory();
+    var production = new DefaultListableBeanFactory();
+    production.setBeanClassLoader(
+        new FilteredClassLoader("dev.trimaran.testcluster", "dev.trimaran.events.testkit"));
     try (var client = Trimaran.connect("trimaran://127.0.0.1:" + FreePorts.pick())) {
-      assertThatThrownBy(
-              () -> configuration.eventLog(client, properties, new DefaultListableBeanFactory()))
+      assertThat(configuration.eventLog(client, properties, test)).isNotNull();
+      assertThatThrownBy(() -> configuration.eventLog(client, properties, production))
+          .hasMessageContainingAll("embedded.directory=", "in-memory=true");
+
+      properties.setProperty("trimaran.events.in-memory", "false");
+      assertThatThrownBy(() -> configuration.eventLog(client, properties, test))
           .hasMessageContaining("loses its events");
 
       properties.setProperty("trimaran.cluster.embedded.directory", "data");
-      assertThat(configuration.eventLog(client, properties, new DefaultListableBeanFactory()))
-          .isNotNull();
+      assertThat(configuration.eventLog(client, properties, production)).isNotNull();
     }
   }
 

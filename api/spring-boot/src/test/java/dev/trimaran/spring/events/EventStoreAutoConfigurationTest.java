@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.properties.source.MutuallyExclusiveConfigurationPropertiesException;
+import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
 
@@ -115,7 +116,7 @@ class EventStoreAutoConfigurationTest {
   }
 
   @Test
-  void eachContextHasItsOwnStoreInMemoryByDefaultOrOnRequest() {
+  void eachContextHasItsOwnStoreInMemoryInATestOrOnRequest() {
     for (var each :
         List.of(runner, embedded().withPropertyValues("trimaran.events.in-memory=true"))) {
       each.run(first -> {
@@ -126,6 +127,28 @@ class EventStoreAutoConfigurationTest {
       });
     }
     assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void aMissingStoreFailsStartupOutsideATest() {
+    var loader = new FilteredClassLoader("dev.trimaran.testcluster", "dev.trimaran.events.testkit");
+    var production = runner.withClassLoader(loader);
+    production.run(context ->
+        assertThat(context)
+            .getFailure()
+            .hasMessageContainingAll("postgresql.enabled=true", "trimaran.events.in-memory=true"));
+    for (var correct :
+        List.of(
+            production.withPropertyValues("trimaran.events.in-memory=true"),
+            production.withUserConfiguration(WithItsOwnLog.class),
+            production.withBean(
+                EventStore.class,
+                () -> EventStore.over(new MemoryEventLog(), JsonEvents.of(Deposited.class))),
+            new ApplicationContextRunner()
+                .withConfiguration(AutoConfigurations.of(EventStoreAutoConfiguration.class))
+                .withClassLoader(loader))) {
+      correct.run(context -> assertThat(context).hasNotFailed());
+    }
   }
 
   @ParameterizedTest
