@@ -234,7 +234,6 @@ final class ClusterExtension extends TrimaranCluster
       verify(context.getExecutionException().orElse(null));
     } finally {
       try {
-        faults.clear();
         afterAll(context);
       } finally {
         test = null;
@@ -245,9 +244,8 @@ final class ClusterExtension extends TrimaranCluster
 
   private void verify(@Nullable Throwable failure) {
     if (failure instanceof TestAbortedException) {
-      return;
-    }
-    if (failure != null) {
+      faults.removeAll();
+    } else if (failure != null) {
       printLogs();
     }
     faults.verify();
@@ -265,7 +263,10 @@ final class ClusterExtension extends TrimaranCluster
   @Override
   public void preDestroyTestInstance(ExtensionContext context) {
     if (creator.isEmpty()) {
-      ifUnused(this::stop);
+      ifUnused(() -> {
+        faults.removeAll();
+        stop();
+      });
     }
   }
 
@@ -277,15 +278,26 @@ final class ClusterExtension extends TrimaranCluster
     injectionListeners.remove(context.getRequiredTestClass());
     baselines.end(context.getRequiredTestClass());
     ifUnused(() -> {
-      if (!isShared) {
-        context.getStore(NAMESPACE).put(this, new Stop(this));
-      } else if (keepsData) {
-        baselines.stop();
-        reset();
-      } else {
-        baselines.awaitNextClass();
+      try {
+        if (context.getExecutionException().isPresent()) {
+          faults.removeAll(); // A setup that was cut short may not have reached its faults.
+        }
+        faults.verify();
+      } finally {
+        release(context);
       }
     });
+  }
+
+  private void release(ExtensionContext context) {
+    if (!isShared) {
+      context.getStore(NAMESPACE).put(this, new Stop(this));
+    } else if (keepsData) {
+      baselines.stop();
+      reset();
+    } else {
+      baselines.awaitNextClass();
+    }
   }
 
   /** The first check keeps the end of a class from waiting for the tests of another class. */

@@ -9,8 +9,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * A fault that waits for matching requests. A JUnit test fails if one of its faults has neither
- * fired nor been removed, because the test has then not tested what it claims to.
+ * A fault that waits for matching requests. A fault that has neither fired nor been removed fails
+ * its JUnit test, or the cluster's {@code reset} or {@code close}, because the test has then not
+ * tested what it claims to.
  */
 public final class RequestFault {
 

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -30,13 +31,18 @@ final class RequestFaults implements Interceptor {
 
   final Outages outages = new Outages();
 
+  /** The selectors that have not been given a mode. */
+  final List<RequestSelector> unfinished = new CopyOnWriteArrayList<>();
+
   private final List<RequestFault> faults = new CopyOnWriteArrayList<>();
+
+  /** The first failure that {@link #verify} has yet to report. */
+  private final AtomicReference<@Nullable AssertionError> failure = new AtomicReference<>();
 
   /** The threads that are inside {@code withoutFaults}. */
   private final List<Thread> suspensions = new CopyOnWriteArrayList<>();
 
   private volatile @Nullable Explorer explorer;
-  private volatile @Nullable Throwable conditionFailure;
   private volatile RequestSummary seen = new RequestSummary();
 
   void add(RequestFault fault) {
@@ -65,18 +71,40 @@ final class RequestFaults implements Interceptor {
     }
   }
 
-  /** Fails if a fault has never fired, or if a user's condition has thrown an exception. */
+  /**
+   * Ends all faults. Fails if a fault since the previous call has never fired or has no mode, or if
+   * a user's condition has thrown an exception.
+   */
   void verify() {
-    if (conditionFailure != null) {
-      throw new AssertionError("the condition of a fault threw an exception", conditionFailure);
+    clear("check the command and key");
+    List<RequestSelector> withoutMode = List.copyOf(unfinished);
+    unfinished.clear();
+    AssertionError first = failure.getAndSet(null);
+    if (first != null) {
+      throw first;
+    } else if (!withoutMode.isEmpty()) {
+      throw new AssertionError(
+          ("these faults never fired, because they have no mode: %s; end the call with a mode, as"
+                  + " in onRequest(\"SET\").always().reject()")
+              .formatted(withoutMode));
     }
+  }
+
+  /** Ends all faults between tests. One that has never fired fails the next {@link #verify}. */
+  void clear() {
+    clear("all faults end before each test, so inject them in the test or in a @BeforeEach method");
+  }
+
+  private void clear(String advice) {
     var unfired = faults.stream().filter(fault -> fault.isWaiting() && !fault.hasFired()).toList();
     if (!unfired.isEmpty()) {
-      throw new AssertionError(
-          ("these faults never fired, because no request matched them: %s; check the command and key."
-                  + " Requests seen: %s")
-              .formatted(unfired, seen));
+      String message =
+          "these faults never fired, because no request matched them: %s; %s. Requests seen: %s";
+      failure.compareAndSet(null, new AssertionError(message.formatted(unfired, advice, seen)));
     }
+    faults.clear();
+    explore(null);
+    seen = new RequestSummary();
   }
 
   /** Lists the requests that arrived while a fault was waiting, except for routine requests. */
@@ -84,15 +112,10 @@ final class RequestFaults implements Interceptor {
     return seen.toString();
   }
 
+  /** Exempts the current faults from having to fire. */
   void removeAll() {
     faults.forEach(RequestFault::remove);
-  }
-
-  void clear() {
-    faults.clear();
-    explore(null);
-    conditionFailure = null;
-    seen = new RequestSummary();
+    unfinished.clear();
   }
 
   @Override
@@ -142,7 +165,8 @@ final class RequestFaults implements Interceptor {
     try {
       return faults.stream().flatMap(fault -> fault.apply(candidate).stream()).findFirst();
     } catch (RuntimeException | AssertionError e) {
-      conditionFailure = e;
+      failure.compareAndSet(
+          null, new AssertionError("the condition of a fault threw an exception", e));
       return Optional.empty();
     }
   }

@@ -15,9 +15,9 @@ import java.util.function.Predicate;
 
 /**
  * Chooses the requests that fail. By default, only the next matching request fails. The fault takes
- * effect with a method that returns it, such as {@link #reject}. Only requests to which its mode
- * applies match. A lost reply or an outage also matches a request of the named command that is
- * already waiting.
+ * effect with a method that returns it, such as {@link #reject}, and a test fails without that
+ * call. Only requests to which its mode applies match. A lost reply or an outage also matches a
+ * request of the named command that is already waiting.
  *
  * {@snippet :
  * cluster.onRequest("INCRBY").key("balance").loseReply();
@@ -42,18 +42,19 @@ public final class RequestSelector {
     this.cluster = cluster;
     this.description = description;
     this.condition = condition;
+    cluster.faults.unfinished.add(this);
   }
 
   RequestSelector(TrimaranCluster cluster, String command) {
     this(cluster, command, request -> request.hasCommand(command));
     this.command = command.toUpperCase(Locale.ROOT);
     if (!command.matches("[^\\s/|*]+")) {
-      throw new IllegalArgumentException(
+      throw invalid(
           "no request is named '%s'; use one word, such as SET or Put,".formatted(command)
               + " and select arguments with key() or a condition");
     }
     if (this.command.matches("[PS]?(UN)?SUBSCRIBE")) {
-      throw new IllegalArgumentException(
+      throw invalid(
           "cannot select %s, because it is a subscription command; use dropSubscriptions()"
               .formatted(command));
     }
@@ -84,8 +85,7 @@ public final class RequestSelector {
 
   private String keyText(String key) {
     if (command.equals("MULTI")) {
-      throw new IllegalArgumentException(
-          "MULTI has no keys; select EXEC or a command of the transaction");
+      throw invalid("MULTI has no keys; select EXEC or a command of the transaction");
     }
     return Printable.escape(key);
   }
@@ -93,7 +93,7 @@ public final class RequestSelector {
   /** Lets the first matching requests succeed. */
   public RequestSelector skip(int count) {
     if (count < 0) {
-      throw new IllegalArgumentException("cannot skip " + count + " requests; use 0 or more");
+      throw invalid("cannot skip " + count + " requests; use 0 or more");
     }
     skipped = count;
     return this;
@@ -102,7 +102,7 @@ public final class RequestSelector {
   /** Makes up to this many matching requests fail, instead of one. */
   public RequestSelector times(int count) {
     if (count < 1) {
-      throw new IllegalArgumentException("a fault cannot fire " + count + " times; use 1 or more");
+      throw invalid("a fault cannot fire " + count + " times; use 1 or more");
     }
     times = count;
     return this;
@@ -163,14 +163,21 @@ public final class RequestSelector {
     return inject(new Fault(FailureMode.OUTAGE_BEFORE, positive("outage's duration", duration)));
   }
 
-  private static Duration positive(String name, Duration duration) {
+  private Duration positive(String name, Duration duration) {
     if (!duration.isPositive()) {
-      throw new IllegalArgumentException("the " + name + " must be positive, not " + duration);
+      throw invalid("the " + name + " must be positive, not " + duration);
     }
     return duration;
   }
 
+  /** The caller learns of this mistake at once, so the end of the test does not report it again. */
+  private IllegalArgumentException invalid(String message) {
+    cluster.faults.unfinished.remove(this);
+    return new IllegalArgumentException(message);
+  }
+
   private RequestFault inject(Fault fault) {
+    cluster.faults.unfinished.remove(this);
     Predicate<Request> selected = condition;
     long now = System.nanoTime();
     // A later request has already met this fault on its arrival.
@@ -204,5 +211,10 @@ public final class RequestSelector {
             && !command.isEmpty()
             && !command.equals("EXEC");
     return candidate.modes().contains(mode) && !isCounted;
+  }
+
+  @Override
+  public String toString() {
+    return description;
   }
 }

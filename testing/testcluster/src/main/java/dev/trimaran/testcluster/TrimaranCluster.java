@@ -456,10 +456,18 @@ public class TrimaranCluster implements ConnectionProperties, AutoCloseable {
     }
   }
 
-  /** Ends all faults, waits for recovery, and deletes all data. The addresses stay the same. */
+  /**
+   * Ends all faults, waits for recovery, and deletes all data. The addresses stay the same.
+   *
+   * @throws AssertionError afterward, if a {@link RequestFault} has never fired
+   */
   public void reset() {
-    endFaults();
-    ToolkitClients.resetWith(plan, engine(), engine()::clear);
+    try {
+      faults.verify();
+    } finally {
+      endFaults();
+      ToolkitClients.resetWith(plan, engine(), engine()::clear);
+    }
   }
 
   /** Like {@link #reset}, but leaves the data of an earlier moment. */
@@ -485,12 +493,23 @@ public class TrimaranCluster implements ConnectionProperties, AutoCloseable {
     }
   }
 
-  /** Stops the nodes and deletes their files. */
+  /**
+   * Stops the nodes and deletes their files.
+   *
+   * @throws AssertionError afterward, if a {@link RequestFault} has never fired
+   */
   @Override
   public void close() {
+    try {
+      faults.verify();
+    } finally {
+      stopNodes();
+    }
+  }
+
+  private void stopNodes() {
     lock.lock();
     try {
-      faults.clear();
       if (engine == null || exitHook == null) {
         return;
       }

@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.Nested;
@@ -28,6 +29,7 @@ import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+import org.junit.platform.launcher.listeners.TestExecutionSummary;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
@@ -47,6 +49,14 @@ class LifecycleTest {
 
   /** Returns the number of passed tests, after checking that the clusters have stopped. */
   private static long run(boolean isParallel, Class<?>... samples) {
+    TestExecutionSummary summary = launch(isParallel, samples);
+    for (var failure : summary.getFailures()) {
+      throw new AssertionError(failure.getTestIdentifier().getUniqueId(), failure.getException());
+    }
+    return summary.getTestsSucceededCount();
+  }
+
+  private static TestExecutionSummary launch(boolean isParallel, Class<?>... samples) {
     String parallel = "junit.jupiter.execution.parallel.";
     var request =
         LauncherDiscoveryRequestBuilder.request()
@@ -69,15 +79,12 @@ class LifecycleTest {
     STARTED.clear();
     FirstShop.INSTANCES.clear();
     LauncherFactory.create().execute(request.build(), listener);
-    for (var failure : listener.getSummary().getFailures()) {
-      throw new AssertionError(failure.getTestIdentifier().getUniqueId(), failure.getException());
-    }
     assertThat(STARTED)
         .isNotEmpty()
         .allSatisfy(uri ->
             assertThatThrownBy(() -> new Jedis(uri).ping())
                 .isInstanceOf(JedisConnectionException.class));
-    return listener.getSummary().getTestsSucceededCount();
+    return listener.getSummary();
   }
 
   @Test
@@ -109,6 +116,74 @@ class LifecycleTest {
   @Test
   void skippedTestsDoNotFailAndStopTheirClusters() {
     assertThat(run(false, Skipped.class)).isZero();
+  }
+
+  @Test
+  void everyFaultThatNeverFiredFailsItsOwnTestOrClass() {
+    TestExecutionSummary summary = launch(false, FaultOfSetup.class, UnfiredFaults.class);
+    assertThat(summary.getFailures())
+        .map(each -> each.getTestIdentifier().getDisplayName() + " " + each.getException())
+        .satisfiesExactlyInAnyOrder(
+            text -> assertThat(text).contains("afterSetup()", "[DECR: ", "@BeforeEach"),
+            text -> assertThat(text).contains("FaultOfSetup", "[LPOP: "),
+            text -> assertThat(text).contains("withoutMode()", "no mode: [SET on a]"),
+            text -> assertThat(text).contains("beforeReset()", "[INCR: ", "check the command"));
+    assertThat(summary.getTestsSucceededCount()).isOne();
+  }
+
+  @Test
+  void closeStopsTheNodesAndThenReportsAFaultThatNeverFired() {
+    var cluster = TrimaranCluster.builder().cache().build();
+    URI uri = cluster.redisUri();
+    cluster.onRequest("SET").reject();
+    assertThatThrownBy(cluster::close).hasMessageContaining("never fired");
+    assertThatThrownBy(() -> new Jedis(uri).ping()).isInstanceOf(JedisConnectionException.class);
+    cluster.close();
+  }
+
+  @Order(1)
+  @EnabledIf(SAMPLE)
+  static class FaultOfSetup extends Base {
+    @BeforeAll
+    static void injectTooEarly() {
+      CLUSTER.onRequest("DECR").always().reject();
+    }
+
+    @Test
+    void afterSetup() {}
+
+    @AfterAll
+    static void injectTooLate() {
+      CLUSTER.onRequest("LPOP").reject();
+    }
+  }
+
+  @Order(2)
+  @EnabledIf(SAMPLE)
+  static class UnfiredFaults extends Base {
+    @BeforeAll
+    static void meetAFault() {
+      CLUSTER.onRequest("GET").reject();
+      assertThatThrownBy(() -> redis(redis -> redis.get("a"))).hasMessageContaining("ERR");
+    }
+
+    @Test
+    void withoutMode() {
+      CLUSTER.onRequest("SET").key("a").always();
+    }
+
+    @Test
+    void beforeReset() {
+      CLUSTER.onRequest("INCR").reject();
+      CLUSTER.reset();
+    }
+
+    @Test
+    void removedOrInvalid() {
+      CLUSTER.onRequest("SET").reject().remove();
+      assertThatThrownBy(() -> CLUSTER.onRequest("SET").times(0)).hasMessageContaining("1 or more");
+      CLUSTER.reset();
+    }
   }
 
   private static <T> T redis(Function<Jedis, T> command) {
