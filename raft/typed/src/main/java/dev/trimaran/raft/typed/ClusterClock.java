@@ -12,6 +12,7 @@ import dev.trimaran.raft.node.RaftException;
 import dev.trimaran.raft.node.RaftNode;
 import dev.trimaran.raft.node.model.NodeLimits;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,10 +32,11 @@ import org.slf4j.LoggerFactory;
  *
  * <ol>
  *   <li>Use this node's clock only while it is within a minute of the median of the voters' clocks,
- *       and otherwise use that median. One wrong clock of three then has no effect. Of two middle
- *       clocks, the earlier one counts, because a late time does no lasting harm.
- *   <li>After a start, and after this node's clock has jumped, write no time until a voter has
- *       reported its clock. Rule 1 would otherwise have nothing current to compare with.
+ *       and otherwise use that median. One wrong clock of three then has no effect.
+ *   <li>Write no time unless the clocks of a majority of the voters are within a minute of that
+ *       median, and a peer has answered since this node started or its clock jumped. Of two clocks
+ *       that disagree, either may be wrong. The later one would fire timers early at once, and the
+ *       earlier one would do so when a third clock outvotes it.
  *   <li>If the log's time is ahead anyway, continue from it at nine tenths of the real speed.
  *       Timers then keep firing and IDs keep aging, while the clocks catch up.
  * </ol>
@@ -71,6 +73,8 @@ final class ClusterClock implements Poller {
   private final ArrayDeque<Waiter> waiters = new ArrayDeque<>();
   private @Nullable Reading pending;
   private @Nullable Reading answered;
+  private boolean isVoter;
+  private boolean hasMajority;
   private long askedNanos;
   private long warnedNanos;
   private boolean isClosed;
@@ -109,12 +113,24 @@ final class ClusterClock implements Poller {
   /** Rule 1. */
   private long agreedMs() {
     long ownMs = clock.currentTimeMillis();
-    long monotonicMs = clock.nanoTime() / NANOS_PER_MS;
-    List<Long> clocks = new ArrayList<>(List.of(ownMs));
-    peerOffsetsMs.values().forEach(offsetMs -> clocks.add(monotonicMs + offsetMs));
-    clocks.sort(null);
-    long medianMs = clocks.get((clocks.size() - 1) / 2);
+    long medianMs = median(votersMs(ownMs));
     return Math.abs(ownMs - medianMs) <= MAX_SKEW_MS ? ownMs : medianMs;
+  }
+
+  /** Returns the known clocks of the voters in ascending order, or else this node's clock. */
+  private List<Long> votersMs(long ownMs) {
+    long monotonicMs = clock.nanoTime() / NANOS_PER_MS;
+    List<Long> clocks = new ArrayList<>();
+    peerOffsetsMs.values().forEach(offsetMs -> clocks.add(monotonicMs + offsetMs));
+    if (isVoter || clocks.isEmpty()) {
+      clocks.add(ownMs);
+    }
+    clocks.sort(null);
+    return clocks;
+  }
+
+  private static long median(List<Long> sorted) {
+    return sorted.get((sorted.size() - 1) / 2);
   }
 
   /** Returns a future that completes once {@link #now} may be written to the log (rule 2). */
@@ -125,7 +141,7 @@ final class ClusterClock implements Poller {
       return CompletableFuture.failedFuture(
           new RaftException(
               RaftException.Reason.OVERLOADED,
-              waiters.size() + " commands wait for a connection to another node; try again later"));
+              waiters.size() + " commands wait for the clocks of other nodes; try again later"));
     }
     long deadlineNanos = clock.nanoTime() + Durations.nanos(limits.proposalTimeout());
     waiters.add(new Waiter(new CompletableFuture<>(), deadlineNanos));
@@ -134,6 +150,10 @@ final class ClusterClock implements Poller {
   }
 
   private boolean isChecked() {
+    return hasMajority && isCompared();
+  }
+
+  private boolean isCompared() {
     return answered != null && Math.abs(ownOffsetMs() - answered.offsetMs()) <= MAX_SKEW_MS;
   }
 
@@ -148,7 +168,8 @@ final class ClusterClock implements Poller {
       pending = null;
     }
     boolean isChecked = isChecked();
-    long intervalNanos = isChecked ? READ_NANOS : RETRY_NANOS;
+    long intervalNanos =
+        isChecked || (isCompared() && waiters.isEmpty()) ? READ_NANOS : RETRY_NANOS;
     if (pending == null && nowNanos - askedNanos >= intervalNanos) {
       askedNanos = nowNanos;
       pending = new Reading(peerClocks.get().exceptionally(e -> Map.of()), nowNanos, ownOffsetMs());
@@ -159,7 +180,10 @@ final class ClusterClock implements Poller {
       warnOfWrongTimes(nowNanos);
     }
     while (!waiters.isEmpty() && nowNanos - waiters.getFirst().deadlineNanos() >= 0) {
-      String message = "no other node answered within " + limits.proposalTimeout();
+      String message =
+          isCompared()
+              ? reportDisagreement(nowNanos)
+              : "no other node answered within " + limits.proposalTimeout();
       waiters
           .remove()
           .future()
@@ -181,6 +205,28 @@ final class ClusterClock implements Poller {
     if (!clocks.isEmpty() || (voters.size() == 1 && view.role() == Role.LEADER)) {
       answered = reading;
     }
+    isVoter = voters.contains(view.self());
+    List<Long> known = votersMs(clock.currentTimeMillis());
+    long agreeing =
+        known.stream().filter(ms -> Math.abs(ms - median(known)) <= MAX_SKEW_MS).count();
+    // A release that reports no clock must not block the commands during its upgrade.
+    long abstaining = clocks.values().stream().filter(ms -> ms == 0).count();
+    hasMajority = agreeing + abstaining > voters.size() / 2;
+  }
+
+  /** Also logs the message, because a timer has no caller that could receive it. */
+  private String reportDisagreement(long nowNanos) {
+    String message =
+        ("commands with a time or an ID have no effect, and timers wait, until the clocks of a"
+                + " majority of the voters agree within a minute. The known clocks show %s;"
+                + " synchronize them, or start the nodes that are down")
+            .formatted(
+                votersMs(clock.currentTimeMillis()).stream().map(Instant::ofEpochMilli).toList());
+    if (nowNanos - warnedNanos >= WARNING_NANOS) {
+      warnedNanos = nowNanos;
+      LOG.warn(message);
+    }
+    return message;
   }
 
   private void warnOfWrongTimes(long nowNanos) {

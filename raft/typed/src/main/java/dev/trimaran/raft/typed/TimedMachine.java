@@ -12,8 +12,9 @@ import java.util.Optional;
  * <p>The time comes from the log: each command carries the time of the node that received it, in
  * milliseconds, and the machine sees the latest of those times. It therefore never decreases. A
  * node whose clock differs by more than a minute from the median of the voters' clocks uses that
- * median. If the log's time is ahead anyway, it advances at nine tenths of the real speed until the
- * clocks have caught up.
+ * median, and rejects commands unless a majority of those clocks is within a minute of it. If the
+ * log's time is ahead anyway, it advances at nine tenths of the real speed until the clocks have
+ * caught up.
  *
  * @param <C> the commands, including those of timers
  * @param <R> the results

@@ -97,16 +97,44 @@ class ClusterClockTest {
     assertThat(cluster.machine(right).timeMs()).isLessThanOrEqualTo(clockMs(right) + 100);
   }
 
-  @Test
-  void aClockThatIsAheadAtTheStartHasNoEffectWhileANodeIsDown() throws IOException {
-    simulation.clockJump(NODES.get(0), HOUR);
+  /** Neither of the two nodes can tell which of their clocks is right. */
+  @ParameterizedTest
+  @ValueSource(ints = {-1, 1})
+  void writesNoTimeUntilAMajorityOfTheClocksAgrees(int hours) throws IOException {
+    simulation.clockJump(NODES.get(1), HOUR.multipliedBy(hours));
     start(NODES.subList(0, 2));
-    reserve(NODES.get(0), "1A");
-    simulation.run(Duration.ofSeconds(4));
-    reserve(NODES.get(0), "1B");
+    simulation.run(Duration.ofSeconds(5));
+    for (NodeId node : NODES.subList(0, 2)) {
+      assertThatThrownBy(() -> reserve(node, "1A"))
+          .cause()
+          .hasMessageContainingAll("the clocks of a majority", "synchronize")
+          .isInstanceOfSatisfying(RaftException.class, e -> assertThat(e.definite()).isTrue());
+      assertThat(cluster.machine(node).timeMs()).isZero();
+    }
+
+    start(NODES.subList(2, 3));
+    reserve(NODES.get(1), "1A");
+    assertHeldForThreeSeconds(NODES.get(1));
+  }
+
+  @Test
+  void twoClocksThatAgreeSufficeWhileANodeIsDown() throws IOException {
+    simulation.clockJump(NODES.get(1), Duration.ofSeconds(-30));
+    start(NODES.subList(0, 2));
+    simulation.run(Duration.ofSeconds(5));
+    assertThat(reserve(NODES.get(0), "1A")).isInstanceOf(Outcome.Returned.class);
+  }
+
+  @Test
+  void theLastKnownClockOfANodeThatIsDownOutvotesAClockThatFallsBehind() throws IOException {
+    start(NODES);
+    simulation.run(Duration.ofSeconds(5));
+    cluster.kill(NODES.get(2));
+    simulation.crash(NODES.get(2));
+    simulation.clockJump(NODES.get(1), HOUR.negated());
+    simulation.run(Duration.ofSeconds(5));
+    reserve(NODES.get(1), "1A");
     assertHeldForThreeSeconds(NODES.get(0));
-    assertThat(cluster.machine(NODES.get(0)).timeMs())
-        .isLessThanOrEqualTo(clockMs(NODES.get(1)) + 1_000);
   }
 
   @Test
