@@ -188,7 +188,7 @@ final class Backup {
   }
 
   /** Keeps a restored node from starting without its data, or with the founders of the old one. */
-  static void checkStart(NodeOptions options, RealWorld real) throws IOException {
+  static void checkStart(NodeOptions options, boolean isEmpty) throws IOException {
     RaftNodeConfig raft = options.raft();
     Path file = options.directory().resolve(FOUNDERS_FILE);
     if (Files.isRegularFile(file)) {
@@ -199,9 +199,7 @@ final class Backup {
                 .formatted(options.directory(), founders));
       }
     }
-    if (options.founders().isRestored(raft.self().value())
-        && !raft.rejoin()
-        && StoredGroups.owner(real.world().disk(), raft.group()).isEmpty()) {
+    if (options.founders().isRestored(raft.self().value()) && !raft.rejoin() && isEmpty) {
       throw new IOException(
           options.directory()
               + " is empty, but the founders say that this node was restored. Correct the"

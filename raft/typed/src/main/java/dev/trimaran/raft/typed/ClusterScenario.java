@@ -64,7 +64,7 @@ final class ClusterScenario<M extends TypedMachine<C, R>, C, R> {
       if (outcome instanceof Outcome.Failed failed) {
         throw new AssertionError("the machine threw " + failed.description(), failed.cause());
       }
-      unreported.add(scenario.resultText(outcome.encode()));
+      unreported.add(type.resultText(outcome.encode()));
       compareNodes(step, scenario.inspect(state, outcome.encode()));
     }
 
@@ -135,7 +135,7 @@ final class ClusterScenario<M extends TypedMachine<C, R>, C, R> {
     C command = type.commands().decode(encoded);
     var outcome = requireNonNull(node.proposer).propose(id, command);
     if (id != null) {
-      outcome.thenAccept(result -> compareAnswers(id, scenario.resultText(result.encode())));
+      outcome.thenAccept(result -> compareAnswers(id, type.resultText(result.encode())));
     }
   }
 

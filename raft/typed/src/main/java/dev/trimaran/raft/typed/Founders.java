@@ -21,7 +21,8 @@ import java.util.stream.IntStream;
  *
  * <p>In a restored cluster, the restored node's address has a random suffix. The suffix changes the
  * cluster ID, so the nodes of the old cluster are rejected even at the same addresses. It also
- * makes that node the only first voter, so the other founders cannot start an empty cluster.
+ * makes that node the only first voter, so the other founders cannot start an empty cluster. {@link
+ * FoundersCheck} stops those that are started without the suffix.
  */
 record Founders(List<String> entries) {
 
@@ -59,6 +60,14 @@ record Founders(List<String> entries) {
 
   boolean isRestored(long id) {
     return contains(id) && SUFFIX.matcher(entries.get((int) id - 1)).find();
+  }
+
+  boolean isRestored() {
+    return areRestored(entries);
+  }
+
+  static boolean areRestored(List<String> entries) {
+    return entries.stream().anyMatch(SUFFIX.asPredicate());
   }
 
   /** Returns the founders of a new cluster with these addresses, whose node {@code id} has data. */

@@ -51,6 +51,10 @@ final class KnownIds {
     return bytes < id.limits().maxBytes() ? null : Outcome.Rejected.TOO_MANY_IDS;
   }
 
+  boolean contains(LogEntry.Id id) {
+    return ids.containsKey(id.digest());
+  }
+
   private boolean mayDiscard(Known oldest, Limits limits, long nowMs) {
     long ageMs = nowMs - oldest.timeMs();
     return ageMs > limits.retentionMs() && (ageMs > USUAL_AGE_MS || bytes >= limits.maxBytes());

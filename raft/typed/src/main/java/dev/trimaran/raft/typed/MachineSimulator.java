@@ -16,7 +16,8 @@ import java.util.stream.Stream;
  * <p>For each seed, 200 commands run twice on a single machine, and once more with a restore from a
  * snapshot before every command. They then run on three simulated nodes with power failures,
  * network partitions, wrong clocks and frequent snapshots. The test fails if results or states
- * differ, if {@code apply} throws an exception, or if the invariant fails.
+ * differ, if {@code apply} throws an exception, if the invariant fails, or if the invariant or the
+ * generator changes the state.
  *
  * <p>On the nodes, every second command has an ID and is repeated, and a listener follows each
  * node. For a {@link TimedMachine}, time skips ahead to the next timer after every ten commands,

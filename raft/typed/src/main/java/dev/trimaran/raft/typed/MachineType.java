@@ -1,5 +1,6 @@
 package dev.trimaran.raft.typed;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimaran.base.Checks;
@@ -131,6 +132,16 @@ record MachineType<M extends TypedMachine<C, R>, C, R>(
       states.encodeState(machine, OutputStream::nullOutputStream); // A copy may not fit the heap.
     }
     return results.encodeChecked(result);
+  }
+
+  /** Describes a result, in a text that does not depend on the order of its sets and maps. */
+  String resultText(byte[] result) {
+    return results.canonicalText(results.decode(result));
+  }
+
+  /** Describes a state together with that order, to detect any change of one instance. */
+  String orderedText(M state) {
+    return new String(states.inVersion1().encode(state), UTF_8).substring(1);
   }
 
   private R call(M machine, C command, long timeMs) {

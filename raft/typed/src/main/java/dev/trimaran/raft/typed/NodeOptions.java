@@ -157,6 +157,10 @@ public final class NodeOptions {
     return directory;
   }
 
+  @Nullable Tls tls() {
+    return port.tls();
+  }
+
   RealWorld openWorld() throws IOException {
     String listen = port.listen();
     if (listen == null) {

@@ -28,11 +28,23 @@ record Proposer<C, R>(
     Supplier<CompletableFuture<?>> upgraded,
     Supplier<CompletableFuture<? extends MachineType<?, C, R>>> readable) {
 
+  /** A condition for the proposal of an encoded command of the class {@code kind}. */
+  interface Precondition {
+    CompletableFuture<?> check(Class<?> kind, LogEntry.@Nullable Id id, byte[] command);
+  }
+
   CompletableFuture<StateMachine.Result> propose(@Nullable String id, C command) {
+    return propose(id, command, (_, _, _) -> CompletableFuture.completedFuture(null));
+  }
+
+  CompletableFuture<StateMachine.Result> propose(
+      @Nullable String id, C command, Precondition precondition) {
     byte[] current = type.encodeCommand(command);
     LogEntry.Id known = id == null ? null : id(id, command);
     return readable
         .get()
+        .thenCompose(
+            codecs -> precondition.check(command.getClass(), known, current).thenApply(_ -> codecs))
         .thenCompose(codecs -> {
           // The caller may have changed the command in the meantime.
           byte[] encoded =

@@ -67,6 +67,7 @@ final class Replica<M extends TypedMachine<C, R>, C, R> implements StateMachine 
   private final MachineType<M, C, R> type;
   private final MachineType<M, C, R> version1;
   private final Listener<M> listener;
+  private final DeterminismCheck<M, C, R> check;
   private final List<Feed<M, C, R>> feeds = new CopyOnWriteArrayList<>();
   private volatile long timerMs;
   private volatile Runnable onTimerChange = () -> {};
@@ -97,6 +98,7 @@ final class Replica<M extends TypedMachine<C, R>, C, R> implements StateMachine 
   Replica(MachineType<M, C, R> type, Listener<M> listener) {
     this.type = type;
     this.listener = listener;
+    check = new DeterminismCheck<>(type);
     version1 = type.inVersion1();
     state = initialState(version1);
     publishTimer();
@@ -261,8 +263,37 @@ final class Replica<M extends TypedMachine<C, R>, C, R> implements StateMachine 
   <T extends @Nullable Object> T query(Function<? super M, T> query) {
     return locked(() -> {
       requireConsistent();
-      return DeepCopy.of(query.apply(state.get()));
+      try (var _ = check.guardQuery(query.getClass(), state.get(), this::undoQuery)) {
+        return DeepCopy.of(query.apply(state.get()));
+      }
     });
+  }
+
+  private void undoQuery() {
+    consistent = false;
+    state.rebuild();
+    consistent = true;
+  }
+
+  /** Returns whether a command of this class needs {@link #checkCommand} before its proposal. */
+  boolean needsCheck(Class<?> kind) {
+    return check.covers(kind);
+  }
+
+  /**
+   * Runs the {@link DeterminismCheck}, unless the command is a repetition. The lock keeps it from
+   * calling the machine concurrently with a command, and makes a nested call of the node fail.
+   */
+  void checkCommand(Class<?> kind, LogEntry.@Nullable Id id, byte[] command, long nowMs) {
+    lock.lock();
+    try {
+      requireConsistent();
+      if (id == null || !ids.contains(id)) {
+        check.checkCommand(kind, state.get(), command, nowMs);
+      }
+    } finally {
+      lock.unlock();
+    }
   }
 
   private void requireConsistent() {

@@ -3,7 +3,6 @@ package dev.trimaran.raft.typed;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -27,7 +26,6 @@ record Scenario<M extends TypedMachine<C, R>, C, R>(
 
   private static final long START_MS = Instant.parse("2030-01-01T00:00:00Z").toEpochMilli();
   private static final int COMMANDS_PER_SKIP = 10;
-  private static final int CONTEXT_CHARACTERS = 120;
 
   /** Runs without a cluster, where a difference between two runs has only one possible cause. */
   void runAlone() {
@@ -58,7 +56,8 @@ record Scenario<M extends TypedMachine<C, R>, C, R>(
     long nowMs = START_MS;
     for (int position = 0; position < length; position++) {
       if (position == chosen.size()) {
-        chosen.add(commands.next(position, state));
+        M current = state;
+        read("the generator", state, () -> chosen.add(commands.next(chosen.size(), current)));
       }
       byte[] command = chosen.get(position);
       M previous = state;
@@ -100,16 +99,22 @@ record Scenario<M extends TypedMachine<C, R>, C, R>(
   String inspect(M state, byte[] result) {
     // Encoding also reports cycles, which canonicalText does not always detect.
     checkRestorable(type.states().restoreProblem(state));
-    invariant.accept(state);
+    read("the invariant", state, () -> invariant.accept(state));
     return "result "
-        + resultText(result)
+        + type.resultText(result)
         + ", state "
         + type.states().canonicalText(state)
         + (type.isTimed() ? ", next timer " + type.nextTimerMs(state) : "");
   }
 
-  String resultText(byte[] result) {
-    return type.results().canonicalText(type.results().decode(result));
+  /** Runs code that reads the state as a query would. */
+  private void read(String reader, M state, Runnable action) {
+    String before = type.orderedText(state);
+    action.run();
+    String after = type.orderedText(state);
+    if (!before.equals(after)) {
+      throw new AssertionError(DeterminismCheck.changedBy(reader, type, before, after));
+    }
   }
 
   private static void checkRestorable(@Nullable String problem) {
@@ -135,13 +140,6 @@ record Scenario<M extends TypedMachine<C, R>, C, R>(
   }
 
   static AssertionError difference(String message, String one, String other) {
-    int at = Arrays.mismatch(one.toCharArray(), other.toCharArray());
-    return new AssertionError(message + ":\n  " + excerpt(one, at) + "\n  " + excerpt(other, at));
-  }
-
-  private static String excerpt(String text, int at) {
-    int from = Math.max(0, at - CONTEXT_CHARACTERS);
-    int to = Math.min(text.length(), at + CONTEXT_CHARACTERS);
-    return (from > 0 ? "..." : "") + text.substring(from, to) + (to < text.length() ? "..." : "");
+    return new AssertionError(message + DeterminismCheck.excerpts(one, other));
   }
 }

@@ -46,6 +46,12 @@ public interface TypedMachine<C, R> {
    * call it again to rebuild its state. It must therefore be deterministic and have no other
    * effects: no clock, random numbers, I/O or iteration in hash order.
    *
+   * <p>A node checks this before it proposes a command: it applies the command and the next 20
+   * timers to several copies of the state, and rejects the command if their results or states
+   * differ. The check covers the first 100 commands of each class after a start, while the state
+   * has at most 64 KiB. It cannot detect an input that is the same in all those runs, such as the
+   * date, the locale or the iteration order of {@code Set.of}.
+   *
    * <p>If it throws an exception, its changes are undone and the caller gets a {@link
    * CommandFailedException}. Undoing takes time in proportion to the whole state, so return a
    * result to reject a command. An {@link Error} stops the node, because other nodes may not get

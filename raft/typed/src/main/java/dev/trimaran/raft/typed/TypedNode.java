@@ -14,12 +14,16 @@ import dev.trimaran.raft.node.StateMachine;
 import dev.trimaran.raft.node.model.ClusterMember;
 import dev.trimaran.raft.node.model.MemberList;
 import dev.trimaran.raft.node.model.NodeLimits;
+import dev.trimaran.raft.node.startup.StoredGroups;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -81,6 +85,16 @@ public final class TypedNode<M extends TypedMachine<C, R>, C, R> implements Auto
   private final AtomicBoolean closed = new AtomicBoolean();
   private final ReentrantLock backupLock = new ReentrantLock();
 
+  /** Keeps the checks of commands off the Raft node's threads. Its thread exits when it is idle. */
+  private final Executor checker =
+      new ThreadPoolExecutor(
+          0,
+          1,
+          1,
+          TimeUnit.SECONDS,
+          new LinkedBlockingQueue<>(),
+          Thread.ofPlatform().daemon().name("typed-check").factory());
+
   private TypedNode(MachineType<M, C, R> type, NodeOptions options) throws IOException {
     var started = new CompletableFuture<RaftNode>();
     replica =
@@ -94,8 +108,9 @@ public final class TypedNode<M extends TypedMachine<C, R>, C, R> implements Auto
             });
     world = options.openWorld();
     groups = RaftGroups.open(world.world());
+    var founders = new FoundersCheck(options);
     try {
-      Backup.checkStart(options, world);
+      checkStart(type, options, founders, world);
       membership = Membership.start(groups, options.membership());
       raft = groups.start(options.raft(), replica);
     } catch (IOException | RuntimeException | Error e) {
@@ -132,6 +147,20 @@ public final class TypedNode<M extends TypedMachine<C, R>, C, R> implements Auto
             raft.fail(failure);
           }
         });
+    founders.watch(membership, raft);
+  }
+
+  /** A node that has data always starts, whatever its initial state or its peers are. */
+  private static void checkStart(
+      MachineType<?, ?, ?> type, NodeOptions options, FoundersCheck founders, RealWorld real)
+      throws IOException {
+    boolean isEmpty = StoredGroups.owner(real.world().disk(), options.raft().group()).isEmpty();
+    Backup.checkStart(options, isEmpty);
+    founders.answer(real);
+    if (isEmpty) {
+      new DeterminismCheck<>(type).checkInitialState(real.world().clock().currentTimeMillis());
+      founders.checkFirstStart();
+    }
   }
 
   /**
@@ -192,12 +221,14 @@ public final class TypedNode<M extends TypedMachine<C, R>, C, R> implements Auto
   }
 
   /**
-   * Starts a node from the data in its directory. This method does not wait for other nodes.
+   * Starts a node from the data in its directory. This method does not need other nodes.
    *
    * @throws IllegalArgumentException if the machine uses a type or an initial value that cannot be
-   *     stored, or the options are incomplete
-   * @throws IOException if the address or directory is in use, or the directory's data is
-   *     unreadable or belongs to another node
+   *     stored, if the directory is empty and the initial state is not deterministic, or if the
+   *     options are incomplete
+   * @throws IOException if the address or directory is in use, if the directory's data is
+   *     unreadable or belongs to another node, or if the directory is empty and the founders are
+   *     those from before a {@linkplain #restore restore}
    */
   public static <M extends TypedMachine<C, R>, C, R> TypedNode<M, C, R> start(
       Class<M> machine, NodeOptions options) throws IOException {
@@ -262,11 +293,12 @@ public final class TypedNode<M extends TypedMachine<C, R>, C, R> implements Auto
    * @throws RaftException if the cluster did not complete the command. Unless the failure is
    *     {@linkplain RaftException#definite definite}, the command may still take effect.
    * @throws IllegalArgumentException if the command cannot be encoded
-   * @throws IllegalStateException if the node is closed
+   * @throws IllegalStateException if the node is closed, or finds that the command is {@linkplain
+   *     TypedMachine#apply not deterministic}. The command then has no effect.
    */
   public R execute(C command) {
     checkUsable();
-    return proposer.result(await(proposer.propose(null, command)));
+    return proposer.result(await(propose(null, command)));
   }
 
   /**
@@ -281,7 +313,7 @@ public final class TypedNode<M extends TypedMachine<C, R>, C, R> implements Auto
    */
   public R execute(String id, C command) {
     checkUsable();
-    return proposer.result(await(proposer.propose(requireNonNull(id, "id"), command)));
+    return proposer.result(await(propose(requireNonNull(id, "id"), command)));
   }
 
   /**
@@ -291,13 +323,36 @@ public final class TypedNode<M extends TypedMachine<C, R>, C, R> implements Auto
    */
   public CompletableFuture<R> executeAsync(C command) {
     checkUsable();
-    return resultOf(proposer.propose(null, command));
+    return resultOf(propose(null, command));
   }
 
   /** Like {@link #execute(String, Object)}, but returns at once, as {@link #executeAsync} does. */
   public CompletableFuture<R> executeAsync(String id, C command) {
     checkUsable();
-    return resultOf(proposer.propose(requireNonNull(id, "id"), command));
+    return resultOf(propose(requireNonNull(id, "id"), command));
+  }
+
+  private CompletableFuture<StateMachine.Result> propose(@Nullable String id, C command) {
+    return proposer.propose(id, command, this::checkDeterminism);
+  }
+
+  /** The check needs a current state, because the command may take another path on an old one. */
+  private CompletableFuture<?> checkDeterminism(
+      Class<?> kind, LogEntry.@Nullable Id id, byte[] command) {
+    if (!replica.needsCheck(kind)) {
+      return CompletableFuture.completedFuture(null);
+    }
+    return raft.readIndex()
+        .exceptionallyCompose(failure -> CompletableFuture.failedFuture(asDefinite(failure)))
+        .thenRunAsync(() -> replica.checkCommand(kind, id, command, clock.now()), checker);
+  }
+
+  private static Throwable asDefinite(Throwable failure) {
+    return failure instanceof RaftException e && e.reason() == RaftException.Reason.TIMEOUT
+        ? new RaftException(
+            RaftException.Reason.NO_LEADER,
+            "the command had no effect, because this node did not reach a majority in time")
+        : failure;
   }
 
   private CompletableFuture<R> resultOf(CompletableFuture<StateMachine.Result> outcome) {
@@ -312,7 +367,9 @@ public final class TypedNode<M extends TypedMachine<C, R>, C, R> implements Auto
    *
    * @throws RaftException if no majority confirms that this node's state is current
    * @throws IllegalArgumentException if the answer cannot be copied, such as a stream
-   * @throws IllegalStateException if the node is closed
+   * @throws IllegalStateException if the node is closed, or finds that the function has changed the
+   *     state. It checks the first 100 calls of each function while the state has at most 64 KiB,
+   *     and undoes the change.
    */
   public <T extends @Nullable Object> T query(Function<? super M, T> query) {
     checkUsable();
@@ -428,6 +485,9 @@ public final class TypedNode<M extends TypedMachine<C, R>, C, R> implements Auto
           RaftException.Reason.TIMEOUT,
           "interrupted while waiting for the cluster; a command may still take effect");
     } catch (ExecutionException e) {
+      if (e.getCause() instanceof DeterminismCheck.Failure failure) {
+        throw new IllegalStateException(failure.getMessage()); // It has the caller's stack trace.
+      }
       throw e.getCause() instanceof RaftException failure
           ? failure
           : new RaftException(RaftException.Reason.STOPPED, "the call failed: " + e.getCause());

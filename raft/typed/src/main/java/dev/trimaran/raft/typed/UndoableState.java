@@ -100,7 +100,8 @@ final class UndoableState<M extends TypedMachine<C, R>, C, R> {
     return new Outcome.Returned(result);
   }
 
-  private void rebuild() {
+  /** Discards all changes that no successful command has made. */
+  void rebuild() {
     state = null;
     state = replay(type, checkpoint, journal);
   }

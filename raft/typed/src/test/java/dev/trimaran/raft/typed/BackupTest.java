@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -84,6 +85,11 @@ class BackupTest {
         assertThat(words(restored)).containsExactly("a", "b");
         assertThatThrownBy(() -> old.execute("lost")).isInstanceOf(RaftException.class);
       }
+      // The rejected node leaves its directory empty, so it can then start with another list.
+      assertThatThrownBy(() -> start(options(1, addresses, "corrected")))
+          .isInstanceOf(IOException.class)
+          .hasMessageContainingAll("has the old founders", founders.getLast());
+      start(options(1, founders.subList(0, 1), "corrected")).close();
       try (var first = start(options(1, founders, "new"));
           var second = start(options(2, founders, "new"))) {
         Await.until("all vote", () -> first.raft().committedConfiguration().voters().size() == 3);
@@ -97,6 +103,25 @@ class BackupTest {
           rejoined.execute("d");
           assertThat(words(rejoined)).containsExactly("a", "b", "c", "d");
         }
+      }
+    }
+  }
+
+  @Test
+  void emptyNodesWithTheOldFoundersStopWhenTheRestoredNodeStarts() throws IOException {
+    try (var second = start(options(2, addresses, "empty"));
+        var third = start(options(3, addresses, "empty"))) {
+      Path file = directory.resolve("backup");
+      second.backup(file);
+      List<String> founders = TypedNode.restore(Words.class, file, options(1, addresses, "new"));
+      try (var restored = start(options(1, founders, "new"))) {
+        Await.until(
+            "a node stops",
+            () -> second.raft().stopped().isDone() || third.raft().stopped().isDone());
+        assertThatThrownBy(
+                CompletableFuture.anyOf(second.raft().stopped(), third.raft().stopped())::join)
+            .hasStackTraceContaining("has the old founders");
+        assertThat(restored.execute("a")).containsExactly("a");
       }
     }
   }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.raft.typed.Bank.Deposit;
 import dev.trimaran.raft.typed.Bank.Withdraw;
+import dev.trimaran.raft.typed.DeterminismCheckTest.Action;
+import dev.trimaran.raft.typed.DeterminismCheckTest.Mixed;
 import dev.trimaran.simulation.Simulation;
 import dev.trimaran.testsupport.Seeds;
 import java.time.Duration;
@@ -18,6 +20,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class MachineSimulatorTest {
 
@@ -178,6 +182,26 @@ class MachineSimulatorTest {
   void findsNondeterminism() {
     finds(ReadsTheClock.class, "is not deterministic; look for");
     finds(StaticField.class, "is not deterministic; look for");
+    finds(DeterminismCheckTest.RandomStart.class, "is not deterministic; look for");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"MILLISECONDS", "COIN", "IDENTITY_ORDER", "RANDOM_TIMER", "RANDOM_DELAY"})
+  void findsWhatANodeFinds(Action action) {
+    assertThatThrownBy(() -> MachineSimulator.check(Mixed.class, random -> action, state -> {}))
+        .hasMessageContaining("is not deterministic; look for");
+  }
+
+  @Test
+  void findsAnAccessorThatChangesTheState() {
+    assertThatThrownBy(() ->
+            MachineSimulator.check(
+                Mixed.class, random -> Action.NOTHING, state -> state.count("a")))
+        .hasMessageContaining("the invariant must not change the state of Mixed");
+    assertThatThrownBy(() ->
+            MachineSimulator.check(
+                Mixed.class, (state, random) -> Action.values()[state.count("a")], state -> {}))
+        .hasMessageContaining("the generator must not change the state of Mixed");
   }
 
   @Test

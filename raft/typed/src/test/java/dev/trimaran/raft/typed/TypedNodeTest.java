@@ -15,6 +15,9 @@ import dev.trimaran.raft.typed.Bank.Command;
 import dev.trimaran.raft.typed.Bank.Deposit;
 import dev.trimaran.raft.typed.Bank.Rejected;
 import dev.trimaran.raft.typed.Bank.Withdraw;
+import dev.trimaran.raft.typed.DeterminismCheckTest.Action;
+import dev.trimaran.raft.typed.DeterminismCheckTest.Mixed;
+import dev.trimaran.raft.typed.DeterminismCheckTest.RandomStart;
 import dev.trimaran.testsupport.Await;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -110,6 +113,44 @@ class TypedNodeTest {
       first.close();
       List<String> words = second.queryLocal(state -> state.words);
       assertThat(words).containsExactly("a", "b", "c");
+    }
+  }
+
+  @Test
+  void proposesNoCommandThatIsNotDeterministic() throws IOException {
+    try (var node = TypedNode.start(Mixed.class, options(1, 1))) {
+      var calls = Stream.generate(() -> node.executeAsync(Action.UUID)).limit(150).toList();
+      assertThat(calls)
+          .allSatisfy(call ->
+              assertThatThrownBy(call::join).hasCauseInstanceOf(IllegalStateException.class));
+      assertThatThrownBy(() -> node.execute("id", Action.RANDOM_TIMER))
+          .isInstanceOf(IllegalStateException.class)
+          .hasMessageContaining("Mixed is not deterministic");
+      assertThat(node.execute("id", Action.NOTHING)).isEmpty();
+      assertThat(node.<Integer>query(state -> state.commands)).isOne();
+    }
+  }
+
+  /** A version of {@link RandomStart} whose initial state is constant. */
+  static final class FixedStart implements TypedMachine<Integer, Long> {
+    long seed = 7;
+
+    @Override
+    public Long apply(Integer n) {
+      return seed;
+    }
+  }
+
+  @Test
+  void aRandomInitialStateFailsOnlyTheStartOfAnEmptyNode() throws IOException {
+    assertThatThrownBy(() -> TypedNode.start(RandomStart.class, options(1, 1)))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContainingAll("its initial state differs", "seed");
+    try (var node = TypedNode.start(FixedStart.class, options(1, 1))) {
+      node.execute(1);
+    }
+    try (var node = TypedNode.start(RandomStart.class, options(1, 1))) {
+      assertThat(node.execute(1)).isEqualTo(7);
     }
   }
 

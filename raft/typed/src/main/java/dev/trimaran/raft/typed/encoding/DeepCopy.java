@@ -13,6 +13,7 @@ import java.util.Deque;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -36,14 +37,27 @@ public final class DeepCopy {
   /** The copy of each object that is finished, so that a shared object is copied once. */
   private final Map<Object, Object> copies = new IdentityHashMap<>(4);
 
-  private DeepCopy() {}
+  private final boolean keepsHashing;
+
+  private DeepCopy(boolean keepsHashing) {
+    this.keepsHashing = keepsHashing;
+  }
 
   /**
    * Returns a copy, or throws an {@link IllegalArgumentException} if the value cannot be copied.
    */
   @SuppressWarnings({"unchecked", "NullAway"}) // only the copy of null is null
   public static <T extends @Nullable Object> T of(T value) {
-    return (T) new DeepCopy().copy(value, 0);
+    return (T) new DeepCopy(false).copy(value, 0);
+  }
+
+  /**
+   * Like {@link #of}, but the copy of a {@code HashSet} or {@code HashMap} has the order of its own
+   * hash codes, as it would on another node.
+   */
+  @SuppressWarnings({"unchecked", "NullAway"}) // only the copy of null is null
+  public static <T> T withHashOrder(T value) {
+    return (T) new DeepCopy(true).copy(value, 0);
   }
 
   private @Nullable Object copy(@Nullable Object value, int depth) {
@@ -93,9 +107,12 @@ public final class DeepCopy {
   @SuppressWarnings("unchecked") // the copied keys have the types of the original keys
   private Object copyMap(Map<?, ?> map, int depth) {
     Map<Object, Object> copy =
-        map instanceof SortedMap<?, ?> sorted
-            ? new TreeMap<>((Comparator<Object>) sorted.comparator())
-            : new LinkedHashMap<>();
+        switch (map) {
+          case SortedMap<?, ?> sorted -> new TreeMap<>((Comparator<Object>) sorted.comparator());
+          case HashMap<?, ?> _ when keepsHashing && map.getClass() == HashMap.class ->
+              new HashMap<>();
+          default -> new LinkedHashMap<>();
+        };
     map.forEach((key, value) -> copy.put(copy(key, depth), copy(value, depth)));
     return copy;
   }
@@ -105,6 +122,8 @@ public final class DeepCopy {
     Collection<Object> copy =
         switch (collection) {
           case SortedSet<?> sorted -> new TreeSet<>((Comparator<Object>) sorted.comparator());
+          case HashSet<?> _ when keepsHashing && collection.getClass() == HashSet.class ->
+              new HashSet<>();
           case Set<?> ignored -> new LinkedHashSet<>();
           case Deque<?> ignored -> new LinkedList<>();
           default -> new ArrayList<>();
