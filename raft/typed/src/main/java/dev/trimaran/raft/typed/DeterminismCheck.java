@@ -68,7 +68,8 @@ final class DeterminismCheck<M extends TypedMachine<C, R>, C, R> {
     return !hasSeenLargeState && passed.get(kind).get() < MAX_CALLS;
   }
 
-  private boolean covers(Class<?> kind, M state) {
+  /** Decides about a call, and ends the check if the state has become large. */
+  private boolean isDue(Class<?> kind, M state) {
     if (covers(kind) && !isSmall(state)) {
       hasSeenLargeState = true;
     }
@@ -92,7 +93,7 @@ final class DeterminismCheck<M extends TypedMachine<C, R>, C, R> {
 
   /** Throws unless a command always has the same effect on a state, which it leaves unchanged. */
   void checkCommand(Class<?> kind, M state, byte[] command, long nowMs) {
-    if (!covers(kind, state)) {
+    if (!isDue(kind, state)) {
       return;
     }
     int runs = Math.max(2, MAX_RUNS / Math.max(1, passed.get(kind).get() + 1));
@@ -187,7 +188,7 @@ final class DeterminismCheck<M extends TypedMachine<C, R>, C, R> {
    * that its function runs only once and sees the transient fields.
    */
   @Nullable Guard guardQuery(Class<?> kind, M state, Runnable undo) {
-    if (!covers(kind, state)) {
+    if (!isDue(kind, state)) {
       return null;
     }
     String before = type.orderedText(state);
