@@ -2,6 +2,7 @@ package dev.trimaran.spring;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import brave.Tracing;
 import brave.handler.MutableSpan;
@@ -22,6 +23,7 @@ import dev.trimaran.events.toolkit.process.Action;
 import dev.trimaran.events.toolkit.process.HandlerAdmin;
 import dev.trimaran.events.toolkit.process.HandlerBuilder;
 import dev.trimaran.events.toolkit.process.HandlerCall;
+import dev.trimaran.events.toolkit.process.HandlerWorker;
 import dev.trimaran.events.toolkit.process.Input;
 import dev.trimaran.events.toolkit.process.ProcessDefinition;
 import dev.trimaran.events.toolkit.process.ProcessListener;
@@ -60,6 +62,7 @@ import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Scope;
 import org.springframework.core.annotation.Order;
 import org.springframework.scheduling.annotation.Async;
@@ -421,6 +424,90 @@ class EventHandlersTest {
     void on(Paid event) {}
   }
 
+  static class BothStarts {
+    @EventHandler(value = "x", fromNow = true, fromStart = true)
+    void on(Paid event) {}
+  }
+
+  @Test
+  void aNewHandlerReceivesOldEventsOnlyFromTheStart() {
+    var clock = new ManualClock(Instant.EPOCH);
+    var old = new MemoryEventLog(clock);
+    var earlier = EventStore.over(old, JsonEvents.of(Event.class));
+    earlier.handler("former").on(Paid.class, (event, call) -> {}).start().close();
+    earlier.append("a", ExpectedRevision.ANY, List.of(new Paid("a")));
+    clock.advance(Duration.ofDays(2));
+    var application =
+        Applications.runner()
+            .withPropertyValues("name=mail")
+            .withBean(EventLog.class, () -> old, bean -> bean.setDestroyMethodName(""))
+            .withBean(JsonEvents.class, () -> JsonEvents.of(Event.class));
+    application
+        .withBean(Mail.class)
+        .run(context ->
+            assertThat(context).getFailure().hasStackTraceContaining("fromStart = true"));
+    application
+        .withBean(Invoices.class)
+        .run(context -> Await.until("a call", () -> context.getBean(Invoices.class).isCalled));
+  }
+
+  static class Invoices implements Runnable {
+    volatile boolean isCalled;
+
+    @EventHandler(value = "invoices", fromStart = true)
+    void on(Paid event) {
+      isCalled = true;
+    }
+
+    @Override
+    public void run() {}
+  }
+
+  static class BehindInterfaces {
+    @Bean
+    Runnable invoices() {
+      return new Invoices();
+    }
+
+    @Bean
+    AutoCloseable unused() {
+      throw new AssertionError("a bean without handlers stays lazy");
+    }
+
+    @Bean
+    HandlerWorker own(EventStore store) {
+      return store.handler("own").on(Paid.class, (event, call) -> {}).start();
+    }
+  }
+
+  @Test
+  void aLazyHandlerBehindAnInterfaceRunsOrFails() {
+    append("a", new Paid("a"));
+    runner
+        .withUserConfiguration(BehindInterfaces.class)
+        .withBean("hidden", Object.class, Recent::new)
+        .withBean("plain", Object.class, Object::new)
+        .withInitializer(context ->
+            context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor()))
+        .run(context -> {
+          await(context, "invoices", "a");
+          assertThat(HandlerAdmin.of(log).list()).hasSize(2);
+          assertThat(context.getBean("plain")).isNotNull();
+          assertThatThrownBy(() -> context.getBean("hidden"))
+              .hasMessageContainingAll("'hidden'", Recent.class.getName(), "@Lazy(false)");
+        });
+  }
+
+  @Test
+  void aProcessWithoutAStoreFailsStartup() {
+    Decider<Input<Event>, Integer, Action> idle =
+        Decider.of(0, (input, state) -> List.of(), (state, action) -> state);
+    Applications.runner()
+        .withBean(ProcessDefinition.class, () -> ProcessDefinition.of("idle", idle))
+        .run(context ->
+            assertThat(context).getFailure().hasStackTraceContaining("start the processes [idle]"));
+  }
+
   @Test
   void anInvalidMethodFailsStartupBeforeAnyHandlerStarts() {
     Map.of(
@@ -438,6 +525,8 @@ class EventHandlersTest {
             "bypass",
             Prototype.class,
             "not a singleton",
+            BothStarts.class,
+            "remove one",
             TwoStarts.class,
             "fromNow differs")
         .forEach((type, problem) ->

@@ -30,7 +30,7 @@ public @interface EventHandler {
 
   /**
    * The handler's name, which may contain <code>${...}</code> placeholders. It identifies the
-   * checkpoint in the log, so a handler with a new name starts over.
+   * checkpoint in the log, so a handler with a new name is a new handler.
    */
   String value();
 
@@ -39,6 +39,13 @@ public @interface EventHandler {
    * handler must have the same value.
    */
   boolean fromNow() default false;
+
+  /**
+   * Whether to deliver all past events at the handler's very first start. A new handler needs this
+   * attribute or {@link #fromNow} if the log has old events; see {@link HandlerBuilder#fromStart}.
+   * All methods of a handler must have the same value.
+   */
+  boolean fromStart() default false;
 
   /**
    * How long a call may take, such as {@code 30s} or a <code>${...}</code> placeholder. By default,

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -51,7 +52,12 @@ record HandlerMethod(String beanName, Class<?> type, Method method, EventHandler
       ConfigurableListableBeanFactory beans, CountDownLatch started) {
     Map<String, HandlerBuilder> handlers = new TreeMap<>();
     Map<String, HandlerMethod> firstMethods = new TreeMap<>();
-    for (HandlerMethod each : find(beans, true)) {
+    LazyHandlers.createLikelyBeans(beans);
+    List<HandlerMethod> methods = find(beans, true);
+    beans.addBeanPostProcessor(
+        new LazyHandlers(
+            beans, methods.stream().map(HandlerMethod::beanName).collect(Collectors.toSet())));
+    for (HandlerMethod each : methods) {
       try {
         EventStore store = beans.getBeanProvider(EventStore.class).getIfUnique();
         if (store == null) {
@@ -62,6 +68,7 @@ record HandlerMethod(String beanName, Class<?> type, Method method, EventHandler
             Objects.requireNonNullElse(beans.resolveEmbeddedValue(each.annotation.value()), "");
         HandlerMethod first = firstMethods.computeIfAbsent(name, key -> each);
         each.checkSame(first, "fromNow", EventHandler::fromNow);
+        each.checkSame(first, "fromStart", EventHandler::fromStart);
         each.checkSame(first, "callTimeout", EventHandler::callTimeout);
         each.checkSame(first, "concurrency", EventHandler::concurrency);
         each.validate(beans);
@@ -115,27 +122,37 @@ record HandlerMethod(String beanName, Class<?> type, Method method, EventHandler
   private static List<HandlerMethod> find(
       ConfigurableListableBeanFactory beans, boolean createsFactories) {
     List<HandlerMethod> found = new ArrayList<>();
-    MethodIntrospector.MetadataLookup<EventHandler> lookup =
-        method -> AnnotatedElementUtils.findMergedAnnotation(method, EventHandler.class);
     for (String name : beans.getBeanNamesForType(Object.class, true, createsFactories)) {
       try {
         Class<?> type =
             createsFactories
                 ? AutoProxyUtils.determineTargetClass(beans, name)
                 : beans.getType(name, false);
-        if (type != null && AnnotationUtils.isCandidateClass(type, EventHandler.class)) {
-          MethodIntrospector.selectMethods(type, lookup)
+        if (type != null) {
+          methodsOf(type)
               .forEach((method, annotation) ->
                   found.add(new HandlerMethod(name, type, method, annotation)));
         }
       } catch (IllegalStateException | LinkageError e) {
-        // The methods of a library's bean may refer to optional classes that are absent.
-        LOG.log(
-            System.Logger.Level.DEBUG, "cannot search the bean " + name + " for event handlers", e);
+        LOG.log(System.Logger.Level.DEBUG, "cannot determine the class of the bean " + name, e);
       }
     }
     found.sort(ORDER);
     return found;
+  }
+
+  static Map<Method, EventHandler> methodsOf(Class<?> type) {
+    MethodIntrospector.MetadataLookup<EventHandler> lookup =
+        method -> AnnotatedElementUtils.findMergedAnnotation(method, EventHandler.class);
+    try {
+      return AnnotationUtils.isCandidateClass(type, EventHandler.class)
+          ? MethodIntrospector.selectMethods(type, lookup)
+          : Map.of();
+    } catch (IllegalStateException | LinkageError e) {
+      // The methods of a library's bean may refer to optional classes that are absent.
+      LOG.log(System.Logger.Level.DEBUG, "cannot search " + type + " for event handlers", e);
+      return Map.of();
+    }
   }
 
   private int order() {
@@ -148,6 +165,9 @@ record HandlerMethod(String beanName, Class<?> type, Method method, EventHandler
   }
 
   private void validate(ConfigurableListableBeanFactory beans) {
+    Checks.argument(
+        !annotation.fromNow() || !annotation.fromStart(),
+        "it sets both fromNow and fromStart; remove one of them");
     Class<?>[] parameters = method.getParameterTypes();
     Checks.argument(
         parameters.length == 1 || (parameters.length == 2 && parameters[1] == HandlerCall.class),
@@ -173,6 +193,8 @@ record HandlerMethod(String beanName, Class<?> type, Method method, EventHandler
     ReflectionUtils.makeAccessible(invocable);
     if (annotation.fromNow()) {
       handler.fromNow();
+    } else if (annotation.fromStart()) {
+      handler.fromStart();
     }
     handler.on(
         eventClass(),

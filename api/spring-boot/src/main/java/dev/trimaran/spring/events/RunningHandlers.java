@@ -56,7 +56,8 @@ public final class RunningHandlers implements SmartLifecycle {
           }
         });
     started.countDown();
-    if (beans.getBeanNamesForType(HandlerWorker.class, false, false).length > 0) {
+    // A lazy worker starts only when its bean is created.
+    if (!beans.getBeansOfType(HandlerWorker.class, false, false).isEmpty()) {
       runs.keepAlive();
     }
   }

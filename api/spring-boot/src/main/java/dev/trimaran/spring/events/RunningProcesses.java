@@ -59,12 +59,12 @@ public final class RunningProcesses implements SmartLifecycle {
     List<ProcessDefinition<?, ?>> toStart =
         definitions.orderedStream().distinct().filter(this::shouldStart).toList();
     if (!toStart.isEmpty() && stores.getIfUnique() == null) {
-      LOG.log(
-          System.Logger.Level.WARNING,
-          "The processes {0} are not started because there is no unique EventStore bean. Define a"
-              + " JsonEvents bean and exactly one EventLog, or mark one EventLog as primary.",
-          toStart.stream().map(ProcessDefinition::name).toList());
-      toStart = List.of();
+      throw new IllegalStateException(
+          "cannot start the processes "
+              + toStart.stream().map(ProcessDefinition::name).toList()
+              + ", because there is no unique EventStore bean. Define a JsonEvents bean and exactly"
+              + " one EventLog, or mark one as @Primary. To choose a store for each process, return"
+              + " store.worker(definition).start() from a @Bean method");
     }
     runs.start(
         toStart,

@@ -25,7 +25,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -256,24 +255,5 @@ class StepSubjectsIT {
     visit(new Remember(ADA), new Remember(new Contact("c2", "bob@example.test")));
     assertThat(worker.stuck()).singleElement().asString().contains("2 data subjects", "Contact");
     assertThat(store.log().read(Read.stream("process:visit-1")).events()).isEmpty();
-  }
-
-  @Test
-  void recordsWithoutADeclaredSubjectCauseOneWarning() {
-    List<String> messages = new ArrayList<>();
-    Logger logger = Logger.getLogger(ProcessWorker.class.getName());
-    logger.setFilter(line -> messages.add(line.getMessage()));
-    try {
-      visit(new Send("card", new Charge()));
-      restart(undeclared, 0);
-      visit(new Remember(ADA));
-      visit(new Remember(ADA));
-    } finally {
-      logger.setFilter(null);
-    }
-    assertThat(messages)
-        .singleElement()
-        .asString()
-        .contains("Contact", "ProcessDefinition.subject");
   }
 }

@@ -18,15 +18,19 @@ import dev.trimaran.events.toolkit.process.ProcessDefinition;
 import dev.trimaran.events.toolkit.process.ProcessWorker;
 import dev.trimaran.events.toolkit.process.Stuck;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
+import java.time.DateTimeException;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A bug in a decider fails one command, or stops one process until the bug is fixed. */
 class BrokenDecidersTest {
@@ -114,7 +118,13 @@ class BrokenDecidersTest {
         () -> List.of().get(3),
         () -> Optional.empty().get(),
         () -> List.of("a").remove(0),
-        () -> "text".charAt(9));
+        () -> "text".charAt(9),
+        () -> Optional.empty().orElseThrow(),
+        () -> LocalDate.of(2027, 2, 31),
+        () -> Integer.parseInt("ten"),
+        () -> Objects.checkIndex(1, 1),
+        () -> JsonMapper.shared().readTree("{"),
+        () -> fail(() -> withoutTrace(new IllegalStateException())));
   }
 
   @ParameterizedTest
@@ -144,7 +154,21 @@ class BrokenDecidersTest {
         () -> fail(() -> new IllegalStateException("no address")),
         () -> fail(() -> new IllegalArgumentException("no address")),
         () -> fail(() -> new NoSuchElementException("no such order")),
-        () -> fail(() -> new UnsupportedOperationException("not to islands")));
+        () -> fail(() -> new UnsupportedOperationException("not to islands")),
+        () -> fail(() -> new IllegalArgumentException("no such day", new DateTimeException("31"))),
+        () -> fail(() -> withoutTrace(new Overdrawn())),
+        () -> Optional.empty().orElseThrow(() -> new IllegalStateException("no address")),
+        () -> Optional.empty().orElseThrow(IllegalStateException::new),
+        () -> Optional.empty().orElseThrow(NoSuchElementException::new));
+  }
+
+  static final class Overdrawn extends ArithmeticException {
+    private static final long serialVersionUID = 1;
+  }
+
+  private static RuntimeException withoutTrace(RuntimeException exception) {
+    exception.setStackTrace(new StackTraceElement[0]);
+    return exception;
   }
 
   @ParameterizedTest

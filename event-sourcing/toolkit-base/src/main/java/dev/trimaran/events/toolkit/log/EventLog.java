@@ -131,6 +131,14 @@ public interface EventLog extends AutoCloseable {
     return "";
   }
 
+  /**
+   * Returns whether the events survive the application's process. A log that wraps another log
+   * should delegate this method, because a new worker treats the old events of a test differently.
+   */
+  default boolean isDurable() {
+    return true;
+  }
+
   /** Closes all connections. No data is lost, because acknowledged events are already durable. */
   @Override
   void close();

@@ -68,9 +68,10 @@ public sealed interface Action {
   record Remember(Object fact) implements Action {}
 
   /**
-   * Ends the process and cancels its deadlines. Its ID is retired permanently: a later event with
-   * that ID is ignored, and starts no new process. If one of its remaining commands is rejected,
-   * the worker calls {@link ProcessListener#rejected}.
+   * Ends the process and cancels its deadlines. Its ID is retired permanently. A later event of the
+   * type that started the process makes the ID stuck, unless the definition {@linkplain
+   * ProcessDefinition#ignoresEventsAfterEnd ignores it}, and other events are ignored. If one of
+   * its remaining commands is rejected, the worker calls {@link ProcessListener#rejected}.
    */
   record End() implements Action {}
 }

@@ -33,7 +33,7 @@ final class HandlerAdapter extends LogAdapter {
     super(
         definition.streams(),
         definition.settings(),
-        definition.fromNow(),
+        definition.startingPoint(),
         restoredEvents,
         clock,
         definition.listeners());

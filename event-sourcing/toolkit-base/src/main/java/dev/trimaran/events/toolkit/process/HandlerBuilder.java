@@ -4,6 +4,7 @@ import dev.trimaran.base.Checks;
 import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.log.Timeouts;
 import dev.trimaran.events.toolkit.serialization.SerializationException;
+import dev.trimaran.events.toolkit.status.WorkerException;
 import dev.trimaran.events.toolkit.subscription.Backoff;
 import dev.trimaran.events.toolkit.worker.core.Settings;
 import dev.trimaran.events.toolkit.worker.core.Versions;
@@ -31,7 +32,7 @@ public final class HandlerBuilder {
   private final WorkerLog streams;
   private final List<HandlerListener> listeners;
   private final List<HandlerDefinition.Binding<?>> bindings = new ArrayList<>();
-  private boolean fromNow;
+  private StartingPoint startingPoint = StartingPoint.UNSTATED;
   private int concurrency = 1;
   private Backoff backoff =
       new Backoff(Duration.ofMillis(100), Duration.ofSeconds(30), Integer.MAX_VALUE);
@@ -60,11 +61,21 @@ public final class HandlerBuilder {
   }
 
   /**
-   * Omits the events that precede the handler's very first start. By default, a new handler
-   * receives all events in the log. Later starts always continue from the checkpoint.
+   * Omits the events that precede the handler's very first start. Later starts always continue from
+   * the checkpoint.
    */
   public HandlerBuilder fromNow() {
-    fromNow = true;
+    startingPoint = StartingPoint.NOW;
+    return this;
+  }
+
+  /**
+   * Delivers all past events at the handler's very first start. Without this method or {@link
+   * #fromNow}, that start fails if one of those events is over a day old by the log's clock. A log
+   * in memory is exempt until another handler or process manager has a checkpoint in it.
+   */
+  public HandlerBuilder fromStart() {
+    startingPoint = StartingPoint.START;
     return this;
   }
 
@@ -142,6 +153,7 @@ public final class HandlerBuilder {
    * @throws IllegalArgumentException if there is no function, or the store already runs a handler
    *     with this name
    * @throws SerializationException if an event class is not registered with the store's serializer
+   * @throws WorkerException if the handler is new, and needs {@link #fromNow} or {@link #fromStart}
    * @throws EventLogException if the checkpoint cannot be read or created
    */
   public HandlerWorker start() {
@@ -172,6 +184,6 @@ public final class HandlerBuilder {
                     : policy.again(failed) ? policy.pause(failed).toMillis() : Settings.NEVER,
             concurrency);
     return new HandlerDefinition(
-        streams, group.events, List.copyOf(bindings), listeners, fromNow, settings);
+        streams, group.events, List.copyOf(bindings), listeners, startingPoint, settings);
   }
 }

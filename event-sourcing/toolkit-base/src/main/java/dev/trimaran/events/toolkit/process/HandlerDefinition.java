@@ -14,7 +14,7 @@ record HandlerDefinition(
     EventSerializer events,
     List<Binding<?>> bindings,
     List<HandlerListener> listeners,
-    boolean fromNow,
+    StartingPoint startingPoint,
     Settings settings) {
 
   record Binding<E>(Class<E> type, HandlerFunction<? super E> function) {

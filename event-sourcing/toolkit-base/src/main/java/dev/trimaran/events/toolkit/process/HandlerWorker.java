@@ -86,6 +86,7 @@ public final class HandlerWorker implements AutoCloseable {
    * @throws EventLogException if this instance is not active and cannot read the checkpoint
    */
   public boolean await(long position, Duration timeout) throws InterruptedException {
+    definition.streams().log().checkCanAwait(position);
     long deadline = System.nanoTime() + Timeouts.clamp(timeout).toNanos();
     Supplier<Duration> remaining = () -> Duration.ofNanos(deadline - System.nanoTime());
     do {
@@ -99,6 +100,9 @@ public final class HandlerWorker implements AutoCloseable {
             Duration.ofNanos(Math.min(STANDBY_POLL_NANOS, deadline - System.nanoTime())));
       } else if (runner.await(
           core -> core.handledBefore() < 0 || core.handledBefore() > position, remaining.get())) {
+        if (runner.worker().query(WorkerCore::savedBefore) <= position) {
+          definition.streams().log().checkCanAwait(Long.MAX_VALUE); // The checkpoint is an append.
+        }
         runner.accept(new WorkerInput.Flush());
         runner.await(
             core -> core.savedBefore() < 0 || core.savedBefore() > position, remaining.get());

@@ -31,7 +31,7 @@ abstract class LogAdapter implements Adapter {
   LogAdapter(
       WorkerLog streams,
       Settings settings,
-      boolean fromNow,
+      StartingPoint startingPoint,
       long restoredEvents,
       WorkerClock clock,
       List<? extends ProcessListener> listeners) {
@@ -40,7 +40,7 @@ abstract class LogAdapter implements Adapter {
     this.clock = clock;
     this.listeners = listeners;
     this.meter = new LagMeter(streams.log(), clock);
-    this.lease = new WorkerLease(streams, settings.types(), fromNow, restoredEvents);
+    this.lease = new WorkerLease(streams, settings.types(), startingPoint, restoredEvents);
   }
 
   abstract LogSession newSession();

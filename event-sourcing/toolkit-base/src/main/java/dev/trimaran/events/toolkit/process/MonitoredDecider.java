@@ -28,8 +28,10 @@ record MonitoredDecider<C, S, E>(Decider<C, S, E> decider, CallMonitor monitor)
     }
 
     /** Returns whether a command's decider has rejected the command deliberately. */
-    boolean isRejection() {
-      return isFromDecide && thrown() instanceof RuntimeException e && !ProgrammingErrors.isBug(e);
+    boolean isRejection(Object command) {
+      return isFromDecide
+          && thrown() instanceof RuntimeException e
+          && ExceptionOrigin.isDeliberate(e, command.getClass());
     }
   }
 

@@ -93,6 +93,17 @@ final class OpenCommands {
     return repeated.position() < before;
   }
 
+  /**
+   * Returns whether a reset or a deletion delivers an event again that a release before 0.9.0 may
+   * have ignored, because its process had ended.
+   */
+  boolean wasIgnoredByEarlierRelease(StepHistory history, long position) {
+    return position < kept.deliveredBefore()
+        && !kept.stuck().containsKey(history.process())
+        && history.firstDecision() instanceof RecordedStep first
+        && first.step().startedBy() == null;
+  }
+
   /** Returns the work that a failed call has left, if any. */
   @Nullable Work workOf(String process) {
     return open.get(process);

@@ -7,6 +7,7 @@ import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
 import dev.trimaran.events.toolkit.serialization.ProcessValues;
 import dev.trimaran.events.toolkit.worker.CallMonitor;
+import dev.trimaran.events.toolkit.worker.ProcessLimitException;
 import dev.trimaran.events.toolkit.worker.Worker;
 import dev.trimaran.events.toolkit.worker.WorkerClock;
 import dev.trimaran.events.toolkit.worker.core.Item;
@@ -25,6 +26,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a process manager on a {@link Worker}. Its keys are the IDs of the processes. */
@@ -72,13 +74,14 @@ final class ProcessAdapter<S, E> extends LogAdapter {
   private final ProcessDefinition<S, E> definition;
   private final ProcessValues json;
   private final ProcessReports reports;
+  private final List<Class<?>> withoutSubject;
   private volatile @Nullable Worker worker;
 
   ProcessAdapter(Setup<S, E> setup, WorkerClock clock, long restoredEvents) {
     super(
         new WorkerLog(setup.log(), WorkerLog.Kind.PROCESS, setup.definition().name()),
         setup.settings(),
-        setup.definition().isFromNow(),
+        setup.definition().startingPoint(),
         restoredEvents,
         clock,
         setup.listeners());
@@ -90,8 +93,22 @@ final class ProcessAdapter<S, E> extends LogAdapter {
             definition.name(),
             call -> Objects.requireNonNull(worker).post(() -> notifyListeners(call)),
             setup.listeners());
+    this.withoutSubject = definition.classesWithoutSubject(json);
     if (settings().types().stream().anyMatch(setup.events().subjectTypes()::contains)) {
-      reports.followsSubjects();
+      requireSubjects();
+    }
+  }
+
+  /** A step may copy an event's personal data, which an erasure finds only by its subject. */
+  private void requireSubjects() {
+    if (!withoutSubject.isEmpty()) {
+      throw new ProcessLimitException(
+          label()
+              + " follows events with a data subject, so forget must know whose data it stores. Add "
+              + withoutSubject.stream()
+                  .map(type -> ".subject(" + type.getSimpleName() + ".class, value -> ...)")
+                  .collect(Collectors.joining())
+              + " to the definition. Return the person's ID, or null if the value has no personal data");
     }
   }
 
@@ -128,8 +145,9 @@ final class ProcessAdapter<S, E> extends LogAdapter {
   }
 
   private final class Steps extends RoutingSession<E> {
-    private final StepLog steps =
-        new StepLog(log(), definition.name(), ProcessAdapter.this.lease.fence());
+    private final EventLog fenced = new FencedLog(log(), ProcessAdapter.this.lease.fence());
+    private final StepLog steps = new StepLog(fenced, definition.name());
+    private final CommandHandler handler = setup.handler().withLog(fenced);
     private final InstanceCache<S, E> instances = new InstanceCache<>();
     private final long claimedAt = ProcessAdapter.this.lease.lastWrite().position();
     private final ErasureWatch erasures =
@@ -199,12 +217,12 @@ final class ProcessAdapter<S, E> extends LogAdapter {
 
     private ProcessInstance<S, E> newInstance(String process) {
       var history = new StepHistory(steps, process, definition::currentDeadlineName);
-      return new ProcessInstance<>(definition, json, history, reports);
+      return new ProcessInstance<>(definition, json, history, setup.events());
     }
 
     private ProcessRunner<S, E> runner(ProcessInstance<S, E> instance, CallMonitor monitor) {
       return new ProcessRunner<>(
-          instance, definition, json, setup.handler(), writes, commands, reports, monitor);
+          instance, definition, json, handler, writes, commands, reports, monitor);
     }
 
     @SuppressWarnings("unchecked") // This class has created the payload.
@@ -222,7 +240,12 @@ final class ProcessAdapter<S, E> extends LogAdapter {
       if (item.payload() instanceof Payload.Resume(var skipped)) {
         runner(instance, monitor).resume(skipped == null ? null : UUID.fromString(skipped));
       } else {
-        runner(instance, monitor).handle((Delivery<E>) item.payload(), item.position(), unseenFrom);
+        var input = (Delivery<E>) item.payload();
+        monitor.input(input.id().toString());
+        if (input.source() != null) {
+          requireSubjects(); // Another application may have declared the event's subject.
+        }
+        runner(instance, monitor).handle(input, item.position(), unseenFrom);
       }
       unseen.remove(item.key());
       // The state of an erased process may still hold the erased data.

@@ -7,6 +7,7 @@ import dev.trimaran.events.toolkit.log.Timeouts;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.serialization.ProcessValues;
 import dev.trimaran.events.toolkit.serialization.ValueMapper;
+import java.lang.reflect.Modifier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,11 +34,18 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>A command's events are written exactly once, even after a retry or a reset. A command that was
- * rejected or produced no events can run again after a crash or a failover. Any runtime exception
- * from the command's decider is a rejection, even if it reports a failed call to another service;
- * only a programming error makes the process stuck. If the process throws on {@code Refused}, a
- * retry delivers the same rejection. With personal data, the rejection is not stored, so a retry
- * after a restart executes the command again.
+ * rejected or produced no events can run again after a crash or a failover. If the process throws
+ * on {@code Refused}, a retry delivers the same rejection. With personal data, the rejection is not
+ * stored, so a retry after a restart executes the command again.
+ *
+ * <p>A runtime exception from the command's decider is a rejection if its class belongs to the
+ * application, or if the application's code has created it, even to wrap another exception. So is
+ * the exception of a validation method that the application has called, such as Spring's {@code
+ * Assert}, Guava's {@code Preconditions} or Commons Lang's {@code Validate}. Any other exception
+ * makes the process stuck, and so do those that the JVM raises itself, such as {@code
+ * NullPointerException} and {@code ArithmeticException}. The application consists of the classes
+ * that share a root package, such as {@code com.acme}, with the command or its decider. It also
+ * includes the rest of their jars, unless those contain the toolkit too.
  *
  * <p>A deadline can overtake an event only if the application's clock is ahead of the log's, or if
  * the event's commit spans the deadline.
@@ -57,12 +66,12 @@ public final class ProcessDefinition<S, E> {
   private final Map<Class<?>, Function<Object, @Nullable String>> followed = new LinkedHashMap<>();
   private final Map<Class<?>, Decider<?, ?, ?>> deciders = new LinkedHashMap<>();
   private final List<Class<?>> facts = new ArrayList<>();
-  private final List<Class<?>> withSubject = new ArrayList<>();
   private final Map<String, String> deadlines = new HashMap<>();
   private UnaryOperator<JsonEvents> typeChanges = UnaryOperator.identity();
   private Duration lease = LEASE;
   private Duration callTimeout = Timeouts.MAX;
-  private boolean fromNow;
+  private StartingPoint startingPoint = StartingPoint.UNSTATED;
+  private boolean ignoresEventsAfterEnd;
   private int concurrency = 1;
   private ProcessLimits limits = ProcessLimits.DEFAULT;
 
@@ -79,12 +88,12 @@ public final class ProcessDefinition<S, E> {
     followed.putAll(other.followed);
     deciders.putAll(other.deciders);
     facts.addAll(other.facts);
-    withSubject.addAll(other.withSubject);
     deadlines.putAll(other.deadlines);
     typeChanges = other.typeChanges;
     lease = other.lease;
     callTimeout = other.callTimeout;
-    fromNow = other.fromNow;
+    startingPoint = other.startingPoint;
+    ignoresEventsAfterEnd = other.ignoresEventsAfterEnd;
     concurrency = other.concurrency;
     limits = other.limits;
   }
@@ -138,7 +147,8 @@ public final class ProcessDefinition<S, E> {
   /**
    * Names the person whom a remembered record or a command is about, as {@link JsonEvents#subject}
    * does for an event. The function returns null for a value without personal data. It does not
-   * affect values that are already stored.
+   * affect values that are already stored. A definition that follows an event with a subject must
+   * call this method for each command and remembered record, or for its sealed interface.
    *
    * <p>{@code EventStore.forget} erases such a value together with the other values of the same
    * decision, and the process then finishes the commands of its other steps and {@linkplain
@@ -146,9 +156,7 @@ public final class ProcessDefinition<S, E> {
    * erased. A decision that names two subjects makes its process stuck.
    */
   public <T> ProcessDefinition<S, E> subject(Class<T> type, Function<T, @Nullable String> subject) {
-    ProcessDefinition<S, E> copy = since(json -> json.subject(type, subject));
-    copy.withSubject.add(type);
-    return copy;
+    return since(json -> json.subject(type, subject));
   }
 
   /**
@@ -209,14 +217,34 @@ public final class ProcessDefinition<S, E> {
   }
 
   /**
-   * Omits the events that precede the process manager's very first start. By default, it receives
-   * all events in the log, and fires their overdue deadlines at once. Later starts always continue
-   * from the checkpoint. A process may then begin with a later event, such as the payment for an
-   * older order.
+   * Omits the events that precede the process manager's very first start. Later starts always
+   * continue from the checkpoint. A process may then begin with a later event, such as the payment
+   * for an older order.
    */
   public ProcessDefinition<S, E> fromNow() {
     var copy = new ProcessDefinition<>(this);
-    copy.fromNow = true;
+    copy.startingPoint = StartingPoint.NOW;
+    return copy;
+  }
+
+  /**
+   * Delivers all past events at the process manager's very first start, and fires their overdue
+   * deadlines at once. Without this method or {@link #fromNow}, that start fails under the
+   * conditions of {@link HandlerBuilder#fromStart}.
+   */
+  public ProcessDefinition<S, E> fromStart() {
+    var copy = new ProcessDefinition<>(this);
+    copy.startingPoint = StartingPoint.START;
+    return copy;
+  }
+
+  /**
+   * Declares that a process ignores all events after its {@link Action.End}. By default, an event
+   * of the type that started the process makes its ID stuck.
+   */
+  public ProcessDefinition<S, E> ignoresEventsAfterEnd() {
+    var copy = new ProcessDefinition<>(this);
+    copy.ignoresEventsAfterEnd = true;
     return copy;
   }
 
@@ -265,8 +293,12 @@ public final class ProcessDefinition<S, E> {
     return callTimeout;
   }
 
-  boolean isFromNow() {
-    return fromNow;
+  StartingPoint startingPoint() {
+    return startingPoint;
+  }
+
+  boolean isIgnoringEventsAfterEnd() {
+    return ignoresEventsAfterEnd;
   }
 
   ProcessLimits limits() {
@@ -311,8 +343,20 @@ public final class ProcessDefinition<S, E> {
     return new ProcessValues(classes, typeChanges, application);
   }
 
-  boolean declaresSubject(Object value) {
-    return withSubject.stream().anyMatch(type -> type.isInstance(value));
+  /** Returns the classes of the commands and facts for which {@link #subject} was not called. */
+  List<Class<?>> classesWithoutSubject(ProcessValues json) {
+    List<String> declared = json.subjectTypes();
+    return Stream.concat(deciders.keySet().stream(), facts.stream())
+        .flatMap(ProcessDefinition::leaves)
+        .distinct()
+        .filter(type -> !declared.containsAll(json.writer().typesOf(type)))
+        .toList();
+  }
+
+  private static Stream<Class<?>> leaves(Class<?> type) {
+    return type.isSealed() && Modifier.isAbstract(type.getModifiers())
+        ? Stream.of(type.getPermittedSubclasses()).flatMap(ProcessDefinition::leaves)
+        : Stream.of(type);
   }
 
   Map<String, String> deadlineRenames() {

@@ -6,6 +6,7 @@ import dev.trimaran.events.toolkit.limits.SubjectMetadata;
 import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.process.StepLog.RecordedStep;
+import dev.trimaran.events.toolkit.serialization.EventSerializer;
 import dev.trimaran.events.toolkit.serialization.ProcessValues;
 import dev.trimaran.events.toolkit.serialization.VersionedEvent;
 import dev.trimaran.events.toolkit.worker.CallMonitor;
@@ -37,7 +38,7 @@ final class ProcessInstance<S, E> {
   private final ProcessDefinition<S, E> definition;
   private final ProcessValues json;
   private final StepHistory history;
-  private final ProcessReports reports;
+  private final EventSerializer events;
 
   /** Only a decision updates the state, so the decider never sees the rest of an erased process. */
   private S state;
@@ -49,11 +50,11 @@ final class ProcessInstance<S, E> {
       ProcessDefinition<S, E> definition,
       ProcessValues json,
       StepHistory history,
-      ProcessReports reports) {
+      EventSerializer events) {
     this.definition = definition;
     this.json = json;
     this.history = history;
-    this.reports = reports;
+    this.events = events;
     this.state = definition.decider().initial();
   }
 
@@ -95,6 +96,28 @@ final class ProcessInstance<S, E> {
   }
 
   /**
+   * Fails for an event that would start the process again if it had not ended, because the
+   * application probably expects that. An erasure ends a process without making it stuck.
+   */
+  void requireNoRestart(Input<E> input) {
+    if (input instanceof Input.Happened<E>(E event)
+        && !definition.isIgnoringEventsAfterEnd()
+        && history.deadlines().isEnded()
+        && history.endMarkerRevision() < 0
+        && !history.isTombstoned()
+        && history.wasStartedBy(events.typesOf(event.getClass()))) {
+      throw new ProcessLimitException(
+          """
+          process %s has ended, but has received another %s, which is the type that started it. An \
+          ID runs only once, so make follows return an ID that is used once, or do not return End. \
+          To ignore such events, add .ignoresEventsAfterEnd() to the definition and retry the \
+          process. To discard only this event, skip it\
+          """
+              .formatted(history.process(), event.getClass().getSimpleName()));
+    }
+  }
+
+  /**
    * Calls the decider with an input and writes the resulting step. Returns false if nothing was
    * written, because another worker or an erasure has changed the history.
    */
@@ -117,7 +140,11 @@ final class ProcessInstance<S, E> {
             actions.stream().map(action -> entry(action, delivery.at())).toList(),
             delivery.input() instanceof Input.Refused<E>
                 ? ProcessStep.Origin.REJECTION
-                : ProcessStep.Origin.INPUT);
+                : ProcessStep.Origin.INPUT,
+            history.firstDecision() == null
+                    && delivery.input() instanceof Input.Happened<E>(E event)
+                ? events.typesOf(event.getClass()).getFirst()
+                : null);
     checkLimits(step);
     String subject = monitor.<@Nullable String, RuntimeException>run(() -> subjectOf(actions));
     // Evolve before writing, so that an action never reaches the log if evolve() throws for it.
@@ -169,13 +196,7 @@ final class ProcessInstance<S, E> {
               + new TreeSet<>(types.values())
               + ", then retry the process");
     }
-    if (types.isEmpty()) {
-      values.stream()
-          .filter(value -> !definition.declaresSubject(value))
-          .forEach(value -> reports.storedWithoutSubject(value.getClass()));
-      return null;
-    }
-    return types.keySet().iterator().next();
+    return types.isEmpty() ? null : types.keySet().iterator().next();
   }
 
   private S stateAfter(Decider<Input<E>, S, Action> decider, ProcessStep step) {

@@ -5,7 +5,6 @@ import dev.trimaran.events.toolkit.worker.WorkScopes;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** Reports the outcomes that no process can react to. This class is thread-safe. */
 final class ProcessReports {
@@ -14,9 +13,6 @@ final class ProcessReports {
   private final String name;
   private final Consumer<Consumer<ProcessListener>> listeners;
   private final List<ProcessListener> tracers;
-  private boolean followsSubjects;
-  private @Nullable Class<?> storedWithoutSubject;
-  private boolean hasWarned;
 
   ProcessReports(
       String name, Consumer<Consumer<ProcessListener>> listeners, List<ProcessListener> tracers) {
@@ -57,29 +53,5 @@ final class ProcessReports {
         "process %s of %s has ended, because its data was erased. Dropped commands: %s. Dropped deadlines: %s"
             .formatted(key, name, commands, deadlines));
     listeners.accept(listener -> listener.erased(name, key, commands, deadlines));
-  }
-
-  synchronized void followsSubjects() {
-    followsSubjects = true;
-    warnOnce();
-  }
-
-  synchronized void storedWithoutSubject(Class<?> record) {
-    storedWithoutSubject = record;
-    warnOnce();
-  }
-
-  private void warnOnce() {
-    if (followsSubjects && storedWithoutSubject != null && !hasWarned) {
-      hasWarned = true;
-      LOG.log(
-          Level.WARNING,
-          "process "
-              + name
-              + " follows events with a data subject, but stores "
-              + storedWithoutSubject.getSimpleName()
-              + " without one, so forget does not erase that copy. Call ProcessDefinition.subject for"
-              + " each command and remembered record, and return null if it has no personal data");
-    }
   }
 }

@@ -81,7 +81,6 @@ final class ProcessRunner<S, E> {
    * @param unseenFrom a position from which no successful call of this tenure has seen a step
    */
   void handle(Delivery<E> offered, long position, long unseenFrom) {
-    monitor.input(offered.id().toString());
     catchUp();
     Delivery<E> input = instance.resolve(offered);
     String type =
@@ -99,10 +98,10 @@ final class ProcessRunner<S, E> {
     }
     OpenCommands.Work work = open.begin(history, history.stepOf(input.id()), position);
     long next = executeFrom(work.from(), work);
-    if (input.source() != null) {
-      reports.followsSubjects();
-    }
     decide(input);
+    if (history.stepOf(input.id()) == null && !open.wasIgnoredByEarlierRelease(history, position)) {
+      instance.requireNoRestart(input.input());
+    }
     executeFrom(next, work);
     finish(work);
   }
@@ -403,7 +402,7 @@ final class ProcessRunner<S, E> {
       }
       return hasNoEvents.get() ? new Executed.WithoutEvents() : new Executed.WithEvents();
     } catch (MonitoredDecider.Failure e) {
-      if (!e.isRejection()) {
+      if (!e.isRejection(command)) {
         throw e;
       }
       return new Executed.Rejected(

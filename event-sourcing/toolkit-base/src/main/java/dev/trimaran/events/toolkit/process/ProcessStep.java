@@ -1,5 +1,6 @@
 package dev.trimaran.events.toolkit.process;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.trimaran.events.toolkit.serialization.VersionedEvent;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param input the id of the input, used to detect duplicates
  * @param at the time at which the input occurred
  * @param origin null if a release before 0.6.0 wrote the step
+ * @param startedBy the type of the input's event, in the first decision of a process since 0.9.0
  */
 record ProcessStep(
     String definition,
@@ -23,7 +25,8 @@ record ProcessStep(
     UUID input,
     Instant at,
     List<Entry> entries,
-    @Nullable Origin origin) {
+    @Nullable Origin origin,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String startedBy) {
 
   /** The reason for a step. */
   enum Origin {
@@ -36,14 +39,15 @@ record ProcessStep(
 
   /** Returns a step that gives an input no effect. */
   static ProcessStep empty(String definition, String process, UUID input) {
-    return new ProcessStep(definition, process, input, Instant.EPOCH, List.of(), Origin.MARKER);
+    return new ProcessStep(
+        definition, process, input, Instant.EPOCH, List.of(), Origin.MARKER, null);
   }
 
   /** Returns a step without personal data that ends a process and drops its unfinished commands. */
   static ProcessStep endMarker(String definition, String process) {
     UUID input = DerivedIds.id(new UUID(0, 0), "end of " + definition + "-" + process);
     return new ProcessStep(
-        definition, process, input, Instant.EPOCH, List.of(new Entry.Ended()), Origin.MARKER);
+        definition, process, input, Instant.EPOCH, List.of(new Entry.Ended()), Origin.MARKER, null);
   }
 
   boolean isEndMarker() {
@@ -89,7 +93,8 @@ record ProcessStep(
         input,
         at,
         entries.stream().map(ProcessStep::withoutData).toList(),
-        origin);
+        origin,
+        startedBy);
   }
 
   private static Entry withoutData(Entry entry) {

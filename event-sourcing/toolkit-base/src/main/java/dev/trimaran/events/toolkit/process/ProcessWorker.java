@@ -54,6 +54,8 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
    * Creates a worker, which does nothing until it is started.
    *
    * @param clock the clock used for deadlines and the lease
+   * @throws IllegalStateException if the definition lacks a {@linkplain ProcessDefinition#subject
+   *     subject} that it must declare
    */
   public ProcessWorker(
       ProcessDefinition<S, E> definition,
@@ -85,14 +87,21 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
    *
    * @throws EventLogException if the definition starts {@linkplain ProcessDefinition#fromNow from
    *     now}, and that position cannot be stored
+   * @throws WorkerException if the process manager is new, and needs {@link
+   *     ProcessDefinition#fromNow} or {@link ProcessDefinition#fromStart}
    */
   public ProcessWorker<S, E> start() {
-    if (setup.definition().isFromNow()) {
+    if (setup.definition().startingPoint() == StartingPoint.NOW) {
       new ProcessAdapter<>(setup, WorkerClock.SYSTEM, 0).lease.prepare();
     }
     hasThreads.set(true);
     running.start(restored -> awaitRecovery());
     running.runner().awaitJoined(JOIN_TIMEOUT);
+    if (running.runner().worker().query(WorkerCore::failure).orElse(null)
+        instanceof WorkerException stopped) {
+      close();
+      throw stopped;
+    }
     return this;
   }
 
@@ -190,6 +199,7 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
    * @throws WorkerException if the worker has stopped
    */
   public boolean runOnce(Duration timeout) throws InterruptedException {
+    setup.log().checkCanAwait(Long.MAX_VALUE);
     WorkerRunner runner = running.runner();
     long advances = runner.worker().query(WorkerCore::advances);
     long pages = runner.worker().query(WorkerCore::pages);
@@ -289,6 +299,7 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
 
   /** Retries the selected backlogs, and waits for the outcome. Returns false if there are none. */
   private boolean retryMatching(WorkerRunner runner, Predicate<StoredBacklog> isSelected) {
+    setup.log().checkCanAwait(Long.MAX_VALUE);
     try {
       if (isStarted()) {
         runner.await(core -> core.handledBefore() >= 0 || isBlocked(core), Timeouts.MAX);

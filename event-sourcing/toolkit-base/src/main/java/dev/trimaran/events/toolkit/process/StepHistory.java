@@ -5,6 +5,7 @@ import dev.trimaran.events.toolkit.context.Metadata;
 import dev.trimaran.events.toolkit.log.KnownEvent;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
+import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.process.StepLog.RecordedStep;
 import dev.trimaran.events.toolkit.serialization.Shredded;
@@ -38,6 +39,8 @@ final class StepHistory {
 
   /** How many parts of a split command are searched for the cause of a rejection. */
   private static final int MAX_PARTS = 32;
+
+  private static final int MAX_SEARCHED_EVENTS = 256;
 
   private final StepLog log;
   private final String process;
@@ -245,6 +248,30 @@ final class StepHistory {
   @Nullable RecordedStep firstStepFrom(long position) {
     var first = byPosition.ceilingEntry(position);
     return first == null ? null : first.getValue();
+  }
+
+  /** Returns the step of the event that has started the process, or null if there is none. */
+  @Nullable RecordedStep firstDecision() {
+    return firstStepFrom(chains.isEmpty() ? Long.MAX_VALUE : chains.first());
+  }
+
+  /**
+   * Returns whether an event of one of the given stored types has started the process. Before
+   * 0.9.0, a step has only the ID of its event, which is searched among the events shortly before
+   * it.
+   */
+  boolean wasStartedBy(List<String> types) {
+    RecordedStep first = firstDecision();
+    if (first == null) {
+      return false;
+    }
+    if (first.step().startedBy() != null) {
+      return types.contains(first.step().startedBy());
+    }
+    Read earlier = Read.matching(WorkerLog.query(types)).backwards().from(first.position());
+    return log.log().read(earlier.atMost(MAX_SEARCHED_EVENTS)).events().stream()
+        .map(event -> event.id().toString())
+        .anyMatch(first.context().causationId().orElse("")::equals);
   }
 
   int size() {

@@ -13,7 +13,6 @@ import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
-import dev.trimaran.events.toolkit.log.StreamAppend;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.serialization.Shredded;
 import dev.trimaran.events.toolkit.serialization.ValueMapper;
@@ -93,21 +92,14 @@ final class StepLog {
 
   private final EventLog log;
   private final String definition;
-  private final @Nullable StreamAppend fence;
 
   /** The IDs of the steps that this object has tried to write, until they are checked. */
   private final Set<UUID> attempted = ConcurrentHashMap.newKeySet();
 
-  /** Creates a log for reading, and for an operator, who needs no lease. */
+  /** A lease holder passes a {@link FencedLog}. Readers and operators need no lease. */
   StepLog(EventLog log, String definition) {
-    this(log, definition, null);
-  }
-
-  /** Creates a log for a lease holder, whose writes include the {@link WorkerLease#fence}. */
-  StepLog(EventLog log, String definition, @Nullable StreamAppend fence) {
     this.log = log;
     this.definition = definition;
-    this.fence = fence;
   }
 
   /**
@@ -280,16 +272,10 @@ final class StepLog {
   @Nullable RecordedEvent write(String process, long last, ProposedEvent event) {
     var expected = last == Page.NONE ? ExpectedRevision.NO_STREAM : ExpectedRevision.exactly(last);
     String stream = streamOf(process);
-    var step = new StreamAppend(stream, expected, List.of(event));
     if (!event.tags().isEmpty()) { // A step, not an outcome.
       attempted.add(event.id());
     }
-    AppendResult result =
-        log.append(new Append(fence == null ? List.of(step) : List.of(step, fence), null));
-    if (result instanceof AppendResult.Refused(var violations)
-        && violations.stream().anyMatch(violation -> violation.write() > 0)) {
-      throw new ProcessRunner.LostSteps();
-    }
+    AppendResult result = log.append(Append.to(stream, expected, List.of(event)));
     // A repeated append has the ID of the stored step, but possibly another decision.
     return result instanceof AppendResult.Written written && !written.repeated()
         ? new RecordedEvent(

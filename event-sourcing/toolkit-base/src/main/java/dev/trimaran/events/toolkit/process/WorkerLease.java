@@ -28,7 +28,7 @@ final class WorkerLease {
 
   private final WorkerLog streams;
   private final List<String> types;
-  private final boolean fromNow;
+  private final StartingPoint startingPoint;
 
   /** A lease that a test cluster has restored may name an instance that has been closed since. */
   private final long restoredEvents;
@@ -53,10 +53,11 @@ final class WorkerLease {
   /** The position of this instance's first write. Any thread may read it. */
   private volatile long joinedAt = Long.MAX_VALUE;
 
-  WorkerLease(WorkerLog streams, List<String> types, boolean fromNow, long restoredEvents) {
+  WorkerLease(
+      WorkerLog streams, List<String> types, StartingPoint startingPoint, long restoredEvents) {
     this.streams = streams;
     this.types = types;
-    this.fromNow = fromNow;
+    this.startingPoint = startingPoint;
     this.restoredEvents = restoredEvents;
     this.progress = ProcessProgress.at(0, types);
   }
@@ -90,7 +91,8 @@ final class WorkerLease {
     }
     if (event == null
         && !write(
-            FinishedSteps.inherit(streams, ProcessProgress.at(fromNow ? streams.end() : 0, types)),
+            FinishedSteps.inherit(
+                streams, ProcessProgress.at(startingPoint.position(streams, types), types)),
             new WorkerLog.State(types, List.of(), List.of()))) {
       refresh();
     }
@@ -190,8 +192,8 @@ final class WorkerLease {
   }
 
   /**
-   * Returns a check for the appends of a process manager's steps. It fails once another claim has
-   * followed this instance's last claim.
+   * Returns a check for the appends of a process manager's steps and commands. It fails once
+   * another claim has followed this instance's last claim.
    */
   StreamAppend fence() {
     return new StreamAppend(

@@ -167,8 +167,13 @@ record WorkerLog(EventLog log, Kind kind, String name) {
         log.append(Append.limit(stream("state"), 1));
       }
       log.append(Append.limit(stream("requests"), MAX_REQUESTS));
-      append(kind.registry(), new Registration(name));
+      appendRegistration();
     }
+  }
+
+  /** Readers ignore a repeated registration. */
+  void appendRegistration() {
+    append(kind.registry(), new Registration(name));
   }
 
   /** Returns the announcement's position. */
@@ -274,7 +279,8 @@ record WorkerLog(EventLog log, Kind kind, String name) {
 
   /**
    * Like {@link #writeLease}, but takes the lease from its holder. For a process manager, the first
-   * write of the append goes to {@link #holderStream}, so that the former holder stores no step.
+   * write of the append goes to {@link #holderStream}, so that the former holder stores no step and
+   * no command.
    */
   AppendResult takeLease(
       UUID id, ExpectedRevision expected, ProcessProgress progress, @Nullable State state) {

@@ -1,5 +1,6 @@
 package dev.trimaran.events.toolkit.log;
 
+import dev.trimaran.events.toolkit.memory.MemoryEventLog;
 import java.time.Duration;
 
 /** Delegates every call to another log, so that a test can override individual methods. */
@@ -34,6 +35,11 @@ public abstract class ForwardingEventLog implements EventLog {
   @Override
   public boolean awaitBeyond(long position, Duration timeout) throws InterruptedException {
     return log.awaitBeyond(position, timeout);
+  }
+
+  @Override
+  public boolean isDurable() {
+    return log.isDurable() && !(log instanceof MemoryEventLog);
   }
 
   @Override

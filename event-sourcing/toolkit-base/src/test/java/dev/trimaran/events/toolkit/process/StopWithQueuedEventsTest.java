@@ -7,6 +7,7 @@ import dev.trimaran.events.toolkit.decider.Decider;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.memory.MemoryEventLog;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
+import dev.trimaran.events.toolkit.snapshot.Snapshots;
 import dev.trimaran.events.toolkit.worker.Worker;
 import dev.trimaran.events.toolkit.worker.WorkerClock;
 import dev.trimaran.events.toolkit.worker.core.WorkerCore;
@@ -59,7 +60,12 @@ class StopWithQueuedEventsTest {
             .follows(Billed.class, billed -> "a")
             .commands(Noted.class, notes)
             .concurrency(2);
-    return LogWorkers.of(definition, log, EVENTS, new WorkerClock(() -> 0, TIME));
+    return LogWorkers.of(
+        definition,
+        EventStore.over(log, EVENTS),
+        Snapshots.NONE.replayingRemainingEvents(Integer.class),
+        new ProcessListener() {},
+        new WorkerClock(() -> 0, TIME));
   }
 
   private static void runUntil(Worker worker, Predicate<WorkerCore> condition) {

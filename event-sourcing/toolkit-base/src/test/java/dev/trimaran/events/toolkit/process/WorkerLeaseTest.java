@@ -46,7 +46,9 @@ class WorkerLeaseTest {
   }
 
   private WorkerLease lease() {
-    var lease = new WorkerLease(new WorkerLog(log, WorkerLog.Kind.PROCESS, "a"), TYPES, false, 0);
+    var lease =
+        new WorkerLease(
+            new WorkerLog(log, WorkerLog.Kind.PROCESS, "a"), TYPES, StartingPoint.START, 0);
     lease.prepare();
     return lease;
   }

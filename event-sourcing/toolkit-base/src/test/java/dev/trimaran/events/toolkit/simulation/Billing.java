@@ -85,12 +85,15 @@ final class Billing {
   }
 
   ProcessDefinition<Case, Shop.Event> definition() {
-    return ProcessDefinition.<Case, Shop.Event>of(
-            Shop.NAME, Decider.of(new Case(0, 0, ""), this::decide, Billing::evolve))
-        .commands(Note.class, Decider.of(NOTES.initial(), this::execute, NOTES::evolve))
-        .remembers(Bill.class, Contact.class)
-        .subject(Contact.class, Contact::order)
-        .subject(Note.class, Note::subject);
+    var definition =
+        ProcessDefinition.<Case, Shop.Event>of(
+                Shop.NAME, Decider.of(new Case(0, 0, ""), this::decide, Billing::evolve))
+            .commands(Note.class, Decider.of(NOTES.initial(), this::execute, NOTES::evolve))
+            .remembers(Bill.class, Contact.class)
+            .subject(Contact.class, Contact::order)
+            .subject(Bill.class, bill -> null)
+            .subject(Note.class, Note::subject);
+    return world.ignoresEventsAfterEnd ? definition.ignoresEventsAfterEnd() : definition;
   }
 
   String route(Shop.Event event) {

@@ -120,7 +120,7 @@ final class Operator {
     for (Shop.Kind kind : world.kinds) {
       List<Stuck> all = stuck(kind);
       if (all.size() > 1
-          && all.stream().noneMatch(Operator::isUnreadable)
+          && all.stream().noneMatch(each -> isUnreadable(each) || isAfterEnd(each))
           && world.random.nextBoolean()) {
         world.trace(() -> "the operator retries all of " + all + " in the " + kind);
         List<Stuck> retried = admin(kind).retryAll(Shop.NAME);
@@ -131,8 +131,12 @@ final class Operator {
       }
       for (Stuck stuck : all) {
         // A deployment needs no operator (rule 11), but must tolerate a premature skip.
-
-        if (world.injects(Fault.SKIP, 3)) {
+        if (isAfterEnd(stuck)) {
+          world.processes.stuckAfterEnd(stuck);
+          world.trace(() -> "the operator discards the event of " + stuck);
+          admin(kind).skip(Shop.NAME, stuck.key());
+          hasActed = true;
+        } else if (world.injects(Fault.SKIP, 3)) {
           skip(kind, stuck);
         } else if (!isUnreadable(stuck) || world.injects(Fault.UPCASTER, 4)) {
           world.trace(() -> "the operator retries " + stuck + " in the " + kind);
@@ -142,6 +146,10 @@ final class Operator {
       }
     }
     return hasActed;
+  }
+
+  private static boolean isAfterEnd(Stuck stuck) {
+    return stuck.reason().contains("ignoresEventsAfterEnd");
   }
 
   private static boolean isUnreadable(Stuck stuck) {

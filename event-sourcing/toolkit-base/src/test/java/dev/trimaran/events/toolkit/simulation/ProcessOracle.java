@@ -1,19 +1,27 @@
 package dev.trimaran.events.toolkit.simulation;
 
 import dev.trimaran.events.toolkit.log.RecordedEvent;
+import dev.trimaran.events.toolkit.process.Stuck;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
-/** Compares the inputs of each process with a sequential model of the log (rules 1, 10 and 14). */
+/**
+ * Compares the inputs of each process with a sequential model of the log (rules 1, 10, 14 and 16).
+ */
 final class ProcessOracle {
   private final Simulation world;
 
   /** The events that end a process, including those that the log has lost. */
   final Set<String> endings = new HashSet<>();
+
+  /** The processes that an event has made stuck after their end. */
+  private final Set<String> restarted = new HashSet<>();
 
   ProcessOracle(Simulation world) {
     this.world = world;
@@ -23,6 +31,41 @@ final class ProcessOracle {
     world.require(
         !world.erasures.mustHaveEnded(note.order(), job),
         "rule 14: process " + note.order() + " decides after its erasure");
+  }
+
+  void stuckAfterEnd(Stuck stuck) {
+    String order = stuck.key();
+    restarted.add(order);
+    List<StoredStep> steps = StoredStep.of(world.log, order);
+    // The log may have lost the steps and events that the report refers to.
+    world.require(
+        order,
+        !world.ignoresEventsAfterEnd
+            && (!world.log.losses.isEmpty()
+                || (endings.contains(steps.getLast().name()) && !restarts(order, steps).isEmpty())),
+        "rule 16: process " + order + " is stuck without a reason: " + stuck);
+  }
+
+  /** Returns the events without a step that have the type of the process's first input. */
+  private List<String> restarts(String order, List<StoredStep> steps) {
+    Map<String, String> types = new HashMap<>();
+    for (RecordedEvent event : world.log.written("order-" + order)) {
+      types.put("" + ((Shop.Event) Release.decode(event)).number(), event.type());
+    }
+    String first = types.get(steps.getFirst().name());
+    steps.forEach(step -> types.remove(step.name()));
+    return types.keySet().stream().filter(input -> types.get(input).equals(first)).toList();
+  }
+
+  /** An operator's erasure ends a process in another way, after which no event is reported. */
+  private void checkRestarts(String order, List<StoredStep> steps, Expectation expected) {
+    world.require(
+        order,
+        world.ignoresEventsAfterEnd
+            || restarted.contains(order)
+            || world.erasures.hasErasedSteps(order)
+            || expected.optional.containsAll(restarts(order, steps)),
+        "rule 16: the ended process " + order + " has dropped " + restarts(order, steps));
   }
 
   void check(String order) {
@@ -62,6 +105,9 @@ final class ProcessOracle {
       actual.removeIf(ProcessOracle::isFine);
     }
     expected.inputs.stream().filter(world.operator::maySkipInput).forEach(expected.optional::add);
+    if (hasEnded) {
+      checkRestarts(order, steps, expected);
+    }
     if (hasEnded || world.erasures.hasErasedSteps(order)) {
       allowEnd(actual, expected);
     }

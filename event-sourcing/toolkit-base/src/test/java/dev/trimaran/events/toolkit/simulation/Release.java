@@ -15,7 +15,9 @@ record Release(boolean followsWaivers, boolean countsCents) {
       JsonEvents.of(Shop.Event.class, Billing.Noted.class, Accounts.Event.class)
           .subject(Shop.Signed.class, Shop.Signed::order)
           .subject(Billing.Noted.class, noted -> noted.note().subject())
-          .subject(Accounts.Named.class, Accounts.Named::account);
+          .subject(Accounts.Named.class, Accounts.Named::account)
+          .skippingForgotten(Billing.Noted.class)
+          .skippingForgotten(Accounts.Named.class);
   private static final JsonEvents CENTS = inCents(inCents(EUROS, "Paid"), "Deposited");
 
   private static JsonEvents inCents(JsonEvents events, String type) {

@@ -214,13 +214,18 @@ final class SimulatedLog {
     boolean isLate = false;
     if (event.type().equals("ProcessProgress")) {
       isStale = instance.mayPassLostPosition(instance.job()) || repeatsStaleCheckpoint(event);
-    } else if (event.type().equals("ProcessStep")) {
+    } else if (event.type().equals("ProcessStep") || event.type().equals("Noted")) {
       // The operator's reset and deletion leave no holder.
       Write lease = writeAt(written("process:shop").getLast().position());
       isLate = lease == null || !lease.instance().equals(instance);
       world.require(
           !isLate || isStale || instance.isRelease070 || hasEarlierReleaseFollowed(instance),
-          instance.name + " stores a step in " + event.stream() + " as a former holder");
+          instance.name
+              + " stores a "
+              + event.type()
+              + " in "
+              + event.stream()
+              + " as a former holder");
     }
     writes.put(event.position(), new Write(instance, world.nowMs, isStale, isLate));
   }

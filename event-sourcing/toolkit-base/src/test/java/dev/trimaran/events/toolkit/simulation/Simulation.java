@@ -44,8 +44,11 @@ final class Simulation implements AutoCloseable {
   /** Whether the log rejects an instance that has seen a lost event. */
   final boolean isGuarded;
 
-  /** Whether some instances store steps without checking who holds the lease. */
+  /** Whether some instances store steps and commands without checking who holds the lease. */
   final boolean hasRelease070;
+
+  /** Whether the definition declares that an ended process ignores all events. */
+  final boolean ignoresEventsAfterEnd;
 
   long nowMs;
 
@@ -94,6 +97,7 @@ final class Simulation implements AutoCloseable {
     maxConcurrency = pick(List.of(1, 3, MAX_CONCURRENCY, MAX_CONCURRENCY));
     isGuarded = random.nextBoolean();
     hasRelease070 = random.nextInt(3) == 0;
+    ignoresEventsAfterEnd = seed % 4 == 0;
     usesSql = random.nextInt(4) == 0;
     latest = new Release(has(Fault.ADDED_TYPE), has(Fault.UPCASTER));
     // The database is the most expensive part, so most seeds omit it.
