@@ -1,7 +1,7 @@
 package dev.trimaran.examples.shop;
 
+import dev.trimaran.events.toolkit.EventStore;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
-import dev.trimaran.spring.events.TransactionalEvents;
 import java.util.List;
 import java.util.Locale;
 import org.springframework.dao.DataIntegrityViolationException;
@@ -21,12 +21,12 @@ import org.springframework.web.bind.annotation.RestController;
 class CustomerController {
   private final Customers customers;
   private final OrderSummaries orders;
-  private final TransactionalEvents events;
+  private final EventStore store;
 
-  CustomerController(Customers customers, OrderSummaries orders, TransactionalEvents events) {
+  CustomerController(Customers customers, OrderSummaries orders, EventStore store) {
     this.customers = customers;
     this.orders = orders;
-    this.events = events;
+    this.store = store;
   }
 
   /** The row and the event commit together, so the table's constraint keeps addresses unique. */
@@ -38,7 +38,7 @@ class CustomerController {
     customer.email = email.toLowerCase(Locale.ROOT);
     customers.saveAndFlush(customer);
     var registered = new Customer.Registered(id);
-    events.store().append("customer-" + id, ExpectedRevision.ANY, List.of(registered));
+    store.append("customer-" + id, ExpectedRevision.ANY, List.of(registered));
   }
 
   @GetMapping("/customers/{id}")
