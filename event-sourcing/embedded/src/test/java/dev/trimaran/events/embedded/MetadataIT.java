@@ -160,7 +160,8 @@ class MetadataIT {
         ProcessDefinition.<String, Placed>of(
                 "bill", Decider.of("new", this::decide, (state, action) -> tenant()))
             .follows(Placed.class, placed -> tenant())
-            .commands(Noted.class, NOTES);
+            .commands(Noted.class, NOTES)
+            .subject(Noted.class, noted -> null);
     for (int days : List.of(0, 2)) {
       try (var worker =
           sourced.worker(

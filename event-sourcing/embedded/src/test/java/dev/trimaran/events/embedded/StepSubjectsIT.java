@@ -223,6 +223,7 @@ class StepSubjectsIT {
 
   @Test
   void erasingTheFinalStepDoesNotRestartAProcess() throws Exception {
+    restart(declared.ignoresEventsAfterEnd(), 0);
     visit(new Send("mail", ADA), new End());
     store.forget("c1");
     LogFixture.scavenge(store.log());
