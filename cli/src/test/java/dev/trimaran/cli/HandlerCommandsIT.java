@@ -61,7 +61,7 @@ class HandlerCommandsIT {
     Path file = Files.writeString(directory.resolve("seen.sql"), model);
     String target = store + " --db jdbc:sqlite:" + directory.resolve("seen.db");
     Invocation.of("proj run --once " + file + target);
-    assertThat(Invocation.of("proj retry --all " + file + target).err()).contains("in quarantine");
+    assertThat(Invocation.of("proj retry --all " + file + target).err()).contains("is incomplete");
     Files.writeString(file, model.replace("'b'", "''"));
     Invocation.of("proj retry --all " + file + target).success();
     Invocation.of("stream append d Opened {}" + store).success();
@@ -230,9 +230,9 @@ class HandlerCommandsIT {
                 Opened.class,
                 (event, db) -> db.update("INSERT INTO {owners} VALUES (?)", event.owner()));
     try (var running = Projector.of(store.log(), store.events(), database).async(owners)) {
-      assertThat(running.await(0, Await.TIMEOUT)).isTrue();
+      Await.until("the projection stops", () -> running.failure().isPresent());
       assertThat(Invocation.of("proj explain owners" + target).success())
-          .contains("streams in quarantine");
+          .contains("the projection has stopped");
       Invocation.of("proj retry owners b" + target).assertFails(4, "not stuck");
       Invocation.of("proj skip owners a\0" + target).success();
       Await.until(

@@ -108,11 +108,7 @@ final class DatabaseOptions {
         .orElseThrow(() -> notFound(name));
   }
 
-  /**
-   * Fails if the projection has quarantined any stream, because the read model is then incomplete.
-   * A projection quarantines (stops processing) a stream when it cannot process one of the stream's
-   * events.
-   */
+  /** Fails if an event has failed, because the read model is then incomplete. */
   void requireComplete(String name) {
     List<Quarantined> quarantined = state(name).quarantined();
     if (!quarantined.isEmpty()) {
@@ -120,7 +116,7 @@ final class DatabaseOptions {
           "QUARANTINED",
           String.format(
               Locale.ROOT,
-              "%s is missing the events of %d streams in quarantine; first error: %s",
+              "%s is incomplete, because events of %d streams have failed; first error: %s",
               name,
               quarantined.size(),
               quarantined.getFirst().error()),

@@ -19,8 +19,9 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "explain",
     description = {
-      "Shows a projection's tables, position and quarantined streams.",
-      "A stream is quarantined (set aside) when the projection fails to process one of its events."
+      "Shows a projection's tables, position and failed events.",
+      "A projection stops at an event that fails. With several workers or the line '-- independent"
+          + " streams', it quarantines (sets aside) only the event's stream."
     },
     footer = {"", "Example:", "  trimaran proj explain balances --db jdbc:sqlite:bank.db"})
 final class ExplainCommand extends ConsoleCommand {
@@ -82,7 +83,12 @@ final class ExplainCommand extends ConsoleCommand {
       out.println("  no stream is in quarantine");
       return;
     }
-    out.println("  streams in quarantine, each with its first unprocessed revision:");
+    boolean isStopped =
+        state.parts() == 1 && state.quarantined().getLast().position() == state.position();
+    out.println(
+        isStopped
+            ? "  the projection has stopped at the last of these events:"
+            : "  streams in quarantine, each with its first unprocessed revision:");
     var table = new Table("    STREAM", "REVISION", "ERROR");
     state
         .quarantined()

@@ -72,4 +72,13 @@ final class ProjectorOptions {
   Projector projector(EventLog log) {
     return Projector.of(log, JsonEvents.of(), database.source());
   }
+
+  /** Like {@link #projector(EventLog)}, and names the rules that match no event. */
+  Projector projector(EventLog log, Projection projection, Output output) {
+    Projector projector = projector(log);
+    for (String type : projector.unmatchedTypes(projection)) {
+      output.note("warning: '-- on %s' in %s matches no event so far".formatted(type, file));
+    }
+    return projector;
+  }
 }

@@ -35,7 +35,7 @@ final class RebuildCommand extends ConsoleCommand {
       try (EventLog log = connection.connect().log();
           var progress = new ProgressLine(output())) {
         projector
-            .projector(log)
+            .projector(log, projection, output())
             .rebuild(
                 projection,
                 workers.count,

@@ -18,10 +18,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code trimaran proj retry} and {@code trimaran proj skip}. */
 abstract class RetryCommand extends ConsoleCommand {
-  private static final String STREAM = "Name of the quarantined stream.";
-  private static final String ORDER =
-      "The stream's events are applied after later events of other streams. If several streams"
-          + " change the same rows, rebuild the projection afterward.";
+  private static final String STREAM = "Name of the stream whose event has failed.";
   private static final String BY_NAME =
       "Instead of FILE, you can give the projection's name. The request is then stored in the"
           + " database, and the application executes it when it runs. That works for projections in"
@@ -30,9 +27,7 @@ abstract class RetryCommand extends ConsoleCommand {
   @Command(
       name = "retry",
       description = {
-        "Reprocesses the events of a quarantined stream in order.",
-        "A stream is quarantined (set aside) when the projection fails to process one of its events.",
-        ORDER,
+        "Processes an event that has failed, and then the events that wait for it.",
         BY_NAME
       },
       footer = {
@@ -45,7 +40,7 @@ abstract class RetryCommand extends ConsoleCommand {
     @Parameters(index = "1", arity = "0..1", paramLabel = "STREAM", description = STREAM)
     @Nullable String stream;
 
-    @Option(names = "--all", description = "Retry all quarantined streams.")
+    @Option(names = "--all", description = "Retry all failed events.")
     boolean all;
 
     @Option(names = "--skip", description = "Skip the event that failed, like the subcommand skip.")
@@ -64,13 +59,16 @@ abstract class RetryCommand extends ConsoleCommand {
 
   @Command(
       name = "skip",
-      description = {"Continues a quarantined stream without the event that failed.", BY_NAME},
+      description = {
+        "Continues without an event that has failed. Later rebuilds omit the event too.",
+        BY_NAME
+      },
       footer = {"", "Example:", "  trimaran proj skip balances account-7 --db jdbc:sqlite:bank.db"})
   static final class Skip extends RetryCommand {
     @Parameters(index = "1", arity = "0..1", paramLabel = "STREAM", description = STREAM)
     @Nullable String stream;
 
-    @Option(names = "--all", description = "Skip the failed event of every quarantined stream.")
+    @Option(names = "--all", description = "Skip all failed events.")
     boolean all;
 
     @Mixin private final Confirmation confirmation = new Confirmation();
@@ -129,7 +127,6 @@ abstract class RetryCommand extends ConsoleCommand {
       }
     });
     output().result(Map.of("skipped", status.stuck().size()), "OK");
-    output().note(ORDER);
   }
 
   void release(String stream, boolean skip) {
@@ -139,7 +136,7 @@ abstract class RetryCommand extends ConsoleCommand {
           projector.database.admin(admin ->
               WorkerOutput.request(admin, admin.status(name).name(), stream, skip, "proj"));
       WorkerOutput.printRequest(output(), name, "stream", stuck, skip);
-      output().note(ORDER);
+
       return;
     }
     Projection projection = projector.projection(output());
@@ -147,10 +144,8 @@ abstract class RetryCommand extends ConsoleCommand {
         .noneMatch(each -> each.stream().equals(stream))) {
       throw TrimaranException.wrongState(
           "NOT_FOUND",
-          "the stream " + stream + " is not in quarantine in " + projection.name(),
-          "list the quarantined streams with: trimaran proj explain "
-              + projection.name()
-              + " --db URL");
+          "the stream " + stream + " has no failed event in " + projection.name(),
+          "list the failed events with: trimaran proj explain " + projection.name() + " --db URL");
     }
     DatabaseOptions.translateErrors(() -> {
       try (EventLog log = connection.connect().log()) {
@@ -163,6 +158,5 @@ abstract class RetryCommand extends ConsoleCommand {
       }
     });
     output().result(Map.of("stream", stream, "quarantined", false), "OK");
-    output().note(ORDER);
   }
 }

@@ -40,8 +40,7 @@ final class RunCommand extends ConsoleCommand {
   @Option(
       names = "--once",
       description =
-          "Process the events that exist now, and then exit. The command fails if any"
-              + " stream is quarantined.")
+          "Process the events that exist now, and then exit. The command fails if an event has failed.")
   boolean once;
 
   @Override
@@ -49,7 +48,8 @@ final class RunCommand extends ConsoleCommand {
     Projection projection = projector.projection(output());
     DatabaseOptions.translateErrors(() -> {
       try (EventLog log = connection.connect().log();
-          RunningProjection running = projector.projector(log).async(projection, workers.count)) {
+          RunningProjection running =
+              projector.projector(log, projection, output()).async(projection, workers.count)) {
         // On Ctrl-C, close the projection to release its lease.
         var stop = new Thread(running::close);
         Runtime.getRuntime().addShutdownHook(stop);
@@ -72,7 +72,8 @@ final class RunCommand extends ConsoleCommand {
     long last = log.read(Read.matching(EventQuery.ALL).backwards().atMost(1).upToDate()).last();
     String lastReported = "";
     try (var progress = new ProgressLine(output())) {
-      while (!running.await(last, POLL_INTERVAL)) {
+      // The last event may be in quarantine, which the caller reports.
+      while (!running.await(last, POLL_INTERVAL) && running.position() <= last) {
         if (running.position() >= 0) {
           progress.count("catching up", running.position(), last + 1, Unit.EVENTS);
         }
@@ -105,13 +106,17 @@ final class RunCommand extends ConsoleCommand {
    */
   private String reportFailure(Optional<Throwable> failure, String lastReported) {
     String message = failure.map(Throwable::getMessage).orElse("");
-    if (!message.equals(lastReported)) {
-      boolean isQuarantined = failure.filter(QuarantineException.class::isInstance).isPresent();
+    if (!message.isEmpty() && !message.equals(lastReported)) {
+      boolean waits =
+          failure
+              .filter(each ->
+                  each instanceof QuarantineException || each instanceof ProjectionException)
+              .isPresent();
       output()
           .note(
               "trimaran: "
                   + DatabaseOptions.withoutPassword(message)
-                  + (isQuarantined ? "" : "; trying again"));
+                  + (waits ? "" : "; trying again"));
     }
     return message;
   }

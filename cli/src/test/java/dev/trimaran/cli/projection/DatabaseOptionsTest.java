@@ -1,6 +1,5 @@
 package dev.trimaran.cli.projection;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.client.failure.TrimaranException;
@@ -12,9 +11,9 @@ import dev.trimaran.events.toolkit.memory.MemoryEventLog;
 import dev.trimaran.events.toolkit.projection.Projector;
 import dev.trimaran.events.toolkit.projection.SqlProjection;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
+import dev.trimaran.testsupport.Await;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
@@ -36,7 +35,7 @@ class DatabaseOptionsTest {
   @TempDir private Path directory = Path.of("");
 
   @Test
-  void reportsAReadModelWithQuarantinedStreamsAsIncomplete() throws Exception {
+  void reportsAReadModelWithAFailedEventAsIncomplete() throws Exception {
     byte[] nothing = "{}".getBytes(StandardCharsets.UTF_8);
     var opened =
         new ProposedEvent(
@@ -47,12 +46,12 @@ class DatabaseOptionsTest {
     options.url = "jdbc:sqlite:" + directory.resolve("seen.db");
     try (var running =
         Projector.of(log, JsonEvents.of(), options.source()).async(SqlProjection.parse(WRONG))) {
-      assertThat(running.await(0, Duration.ofSeconds(30))).isTrue();
+      Await.until("the projection stops", () -> running.failure().isPresent());
     }
 
     assertThatThrownBy(() -> options.requireComplete("seen"))
         .isInstanceOf(TrimaranException.class)
-        .hasMessageContaining("seen is missing the events of 1 streams in quarantine")
+        .hasMessageContaining("seen is incomplete, because events of 1 streams have failed")
         .hasMessageContaining("2 values");
   }
 }

@@ -39,7 +39,7 @@ final class ReadModelSetup implements SmartInitializingSingleton, AutoCloseable 
 
   ReadModelSetup(ConfigurableListableBeanFactory beans, EventStoreProperties properties) {
     this.beans = beans;
-    this.rebuilds = properties.projections().rebuildOnStart();
+    this.rebuilds = properties.projections().rebuildOnStart() && !TrainingRun.isActive();
     this.autoStart = properties.autoStart();
   }
 

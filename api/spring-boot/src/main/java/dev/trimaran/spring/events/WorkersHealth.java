@@ -16,7 +16,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /**
  * Is down if a worker has stopped or hangs, or if a projection waits for the rebuild that a start
- * can perform. Anything else, such as a stuck stream, a superseded projection or an outage, appears
+ * can perform. Anything else, such as a failed event, a superseded projection or an outage, appears
  * only in the details, because restarting the application would not help.
  */
 record WorkersHealth(ConfigurableListableBeanFactory beans, LagDetails lagDetails)

@@ -87,6 +87,7 @@ record ContractWorker(Supplier<Optional<? extends Throwable>> failure, Runnable 
       case PROJECTION -> {
         var projection =
             Projection.named(NAME)
+                .independentStreams()
                 .schema(
                     "CREATE TABLE {handled} (arrival INT GENERATED ALWAYS AS IDENTITY, id VARCHAR)")
                 .on(

@@ -169,7 +169,9 @@ class ErasedDataIT {
   }
 
   private void startRetries() throws Exception {
-    catchUp(Projection.named("retry").on(Registered.class, (event, db) -> fail()));
+    var failing =
+        Projection.named("retry").independentStreams().on(Registered.class, (event, db) -> fail());
+    assertThatThrownBy(() -> catchUp(failing)).hasMessageContaining("has quarantined stream a");
     background(() -> projector().retry(projection("retry"), "a"));
     try (var unused = process(store, "backlog", Registered.class, event -> fail())) {
       reason(WorkerAdmin.processes(log), "backlog");

@@ -40,6 +40,7 @@ final class ProjectionGrowthIT {
   private final Projection rare = Projection.named("rare").on(Founded.class, (event, db) -> {});
   private final Projection payments =
       Projection.named("payments")
+          .independentStreams()
           .on(
               Paid.class,
               (event, db) -> {

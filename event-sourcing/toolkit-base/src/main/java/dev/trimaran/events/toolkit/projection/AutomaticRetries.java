@@ -43,6 +43,7 @@ final class AutomaticRetries {
     for (ReadModelWriter writer : writers) {
       for (Quarantined entry : writer.quarantined()) {
         if (!Objects.equals(failed.get(entry.stream()), entry.position())
+            && !entry.equals(writer.stop())
             && UnreadableEvents.mayBeRetried(entry)) {
           due.add(new QuarantineRetry.Target(entry.stream(), writer, false));
         }

@@ -241,7 +241,7 @@ final class CatchUp {
     }
   }
 
-  /** Endless attempts would keep a rebuild's caller waiting without any report. */
+  /** A stopped writer cannot reach the target. */
   private static void fail(ProjectionException failure) {
     throw failure;
   }

@@ -125,8 +125,8 @@ final class LiveProjection extends ProjectionAdapter implements Adapter.Committi
   }
 
   @Override
-  long storedPosition() {
-    return hasLostHistory ? -1 : position;
+  Reached storedPosition() {
+    return hasLostHistory ? Reached.UNKNOWN : new Reached(position, List.of());
   }
 
   @Override

@@ -117,4 +117,21 @@ final class Notes {
             db, "DELETE FROM trimaran_notes WHERE projection = ? AND kind = 'emptied'", projection)
         > 0;
   }
+
+  /** Records that a generation has received an event after later events of other streams. */
+  static void markLate(Connection db, Ownership owner) throws SQLException {
+    String name = owner.projection();
+    Database.update(db, "DELETE FROM trimaran_notes WHERE projection = ? AND kind = 'late'", name);
+    Database.update(db, INSERT, name, "late", owner.generation(), "", 0);
+  }
+
+  static boolean isLate(Connection db, Ownership owner) throws SQLException {
+    return !Database.query(
+            db,
+            "SELECT 1 FROM trimaran_notes WHERE projection = ? AND kind = 'late' AND event_position = ?",
+            row -> true,
+            owner.projection(),
+            owner.generation())
+        .isEmpty();
+  }
 }

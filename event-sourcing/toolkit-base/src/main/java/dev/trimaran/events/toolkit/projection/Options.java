@@ -13,7 +13,7 @@ import java.time.Duration;
  *     process; on PostgreSQL, also the maximum time that a transaction may be idle
  * @param batch the maximum number of events per transaction, from 1 to {@link Read#MAX_EVENTS}
  * @param poison the retry schedule for an event whose handler fails. When all attempts have failed,
- *     the event's stream is {@linkplain Quarantined quarantined}
+ *     the event {@linkplain Quarantined waits for an operator}
  */
 public record Options(Duration lease, int batch, Backoff poison) {
 
@@ -45,12 +45,14 @@ public record Options(Duration lease, int batch, Backoff poison) {
 
   /**
    * Sets the retry schedule for a failing event. With {@link Backoff#FOREVER}, the projection stops
-   * at the event until it succeeds, and {@link RunningProjection#failure} reports it from the fifth
-   * failure on. Events then stay in order across streams, provided that the projection has one
-   * worker and no call timeout. With {@link Projector#inline}, {@code await} does not return
-   * meanwhile. A rebuild fails at such an event.
+   * at the event after five attempts, even if its streams are independent, and then tries the event
+   * every few seconds.
    */
   public Options withPoison(Backoff other) {
     return new Options(lease, batch, other);
+  }
+
+  boolean retriesForever() {
+    return poison.attempts() == Backoff.FOREVER.attempts();
   }
 }

@@ -20,6 +20,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +46,9 @@ final class OwnedProjection extends ProjectionAdapter {
   /** The quarantined streams of each partition, as of the last tenure. */
   final Map<Integer, List<Quarantined>> quarantined = new ConcurrentHashMap<>();
 
+  /** See {@link OutdatedTables#hasLateEvents}. */
+  volatile boolean hasLateEvents;
+
   private final String id = UUID.randomUUID().toString();
   private final Lock lock = new ReentrantLock();
   private final Supersession supersession;
@@ -52,6 +56,14 @@ final class OwnedProjection extends ProjectionAdapter {
   private @Nullable Ownership acquired;
   private boolean ownerReadsLess;
   private int legacyObservations;
+
+  /** The owner's failed event, as a standby has last observed it. */
+  private volatile @Nullable Throwable observedFailure;
+
+  /** Whether the database has had no failed event at the last read of {@link #storedPosition}. */
+  private volatile boolean hasNoStoredFailure;
+
+  private List<CheckpointDetails.Row> observedRows = List.of();
   private volatile boolean isReadable;
   private volatile boolean isStandby;
   private volatile List<CheckpointDetails.Row> verified = List.of();
@@ -115,6 +127,7 @@ final class OwnedProjection extends ProjectionAdapter {
         workers == INLINE
             ? new Result.Observed("", false, 0, false, settings().types())
             : context.database().read(this::observe);
+    OutdatedTables.requireAllTypes(context, projection, observedRows);
     if (isStandby && !isReadable) {
       Ownership current = generations.find(projection);
       isReadable = current != null && generations.isReadable(current);
@@ -125,6 +138,7 @@ final class OwnedProjection extends ProjectionAdapter {
   private Result.Observed observe(Connection db) throws SQLException {
     String owner = context.registry().holder(db, projection.name());
     Ownership stored = ProjectionRegistry.find(db, projection.name());
+    observedRows = List.of();
     if (supersession.observe(stored, !owner.isEmpty())) {
       isStandby = true;
       ownerReadsLess = false;
@@ -133,6 +147,10 @@ final class OwnedProjection extends ProjectionAdapter {
     }
     isStandby = !owner.isEmpty() && !owner.equals(id);
     List<CheckpointDetails.Row> rows = writableCheckpoints(db, stored);
+    observedRows = rows;
+    if (isStandby && stored != null && !rows.isEmpty()) {
+      observeDefects(db, stored, rows);
+    }
     CheckpointDetails details = rows.isEmpty() ? null : rows.getFirst().details();
     // A new owner of this release records its types a moment after it has acquired the lease.
     if (isStandby && details == null && ++legacyObservations == 10) {
@@ -150,6 +168,20 @@ final class OwnedProjection extends ProjectionAdapter {
     ownerReadsLess =
         !types.containsAll(settings().types()) || settings().versions().exceeds(versions);
     return new Result.Observed(owner, owner.equals(id), 0, false, types, versions);
+  }
+
+  private void observeDefects(Connection db, Ownership stored, List<CheckpointDetails.Row> rows)
+      throws SQLException {
+    hasLateEvents = OutdatedTables.hasLateEvents(db, projection, stored);
+    Quarantined latest = Quarantine.latest(db, stored);
+    hasNoStoredFailure = latest == null;
+    observedFailure =
+        latest == null
+            ? null
+            : QuarantineException.of(
+                projection.name(),
+                latest,
+                rows.get(Partition.of(latest.stream(), rows.size()).number()).position());
   }
 
   /** Throws a {@link ProjectionException} if this instance must not write to the tables. */
@@ -183,15 +215,27 @@ final class OwnedProjection extends ProjectionAdapter {
         return null;
       }
       acquired = owner;
+      requireAllTypes(owner);
       var task = new ProjectionTask(context, projection, owner);
       List<String> dropped =
           context.database().transaction(db -> CheckpointDetails.adopt(db, task));
       isReadable = true;
       isStandby = false;
+      observedFailure = null;
       lastFailure = null;
       return new ProjectionSession(this, task, dropped);
     } catch (FencedException e) {
       return null;
+    }
+  }
+
+  /** Repeats the check of {@link #observe}, because the former owner may have moved on since. */
+  private void requireAllTypes(Ownership owner) throws SQLException {
+    try {
+      OutdatedTables.requireAllTypes(context, projection, generations.checkpoints(owner));
+    } catch (RuntimeException e) {
+      release();
+      throw e;
     }
   }
 
@@ -219,38 +263,50 @@ final class OwnedProjection extends ProjectionAdapter {
         .lag(log(), clock, settings().types());
   }
 
-  /** The checkpoints of the current tables, and whether this version has built them. */
-  private record Checkpoints(List<CheckpointDetails.Row> rows, boolean hasOwnVersion) {}
+  /** The progress of the current tables, and whether this version has built them. */
+  private record Checkpoints(
+      List<CheckpointDetails.Row> rows, List<Quarantined> quarantined, boolean hasOwnVersion) {}
 
   private Checkpoints checkpoints(Connection db) throws SQLException {
     Ownership stored = ProjectionRegistry.find(db, projection.name());
-    return stored == null || stored.version() == projection.version()
-        ? new Checkpoints(writableCheckpoints(db, stored), true)
-        : new Checkpoints(CheckpointDetails.read(db, stored), false);
+    if (stored == null) {
+      return new Checkpoints(List.of(), List.of(), true);
+    }
+    boolean hasOwnVersion = stored.version() == projection.version();
+    return new Checkpoints(
+        hasOwnVersion ? writableCheckpoints(db, stored) : CheckpointDetails.read(db, stored),
+        Quarantine.list(db, projection.name(), stored.generation()),
+        hasOwnVersion);
   }
 
   @Override
-  long storedPosition() {
+  Reached storedPosition() {
     try {
       prepare();
       List<String> types = settings().types();
       Checkpoints stored = context.database().read(this::checkpoints);
+      hasNoStoredFailure = stored.quarantined().isEmpty();
       List<CheckpointDetails.Row> rows = stored.rows();
       if (!rows.equals(verified) || hasLostHistory) {
         rows.forEach(row -> verify(row.coverage(types), row.history()));
+        if (stored.hasOwnVersion()) {
+          OutdatedTables.requireAllTypes(context, projection, rows);
+        }
         verified = rows;
       }
       lastFailure = null;
       // The tables of another version never receive the types that only this version follows.
-      return rows.stream()
-          .map(row -> row.coverage(types))
-          .map(each -> stored.hasOwnVersion() ? each.adopt(types, each.position()) : each)
-          .mapToLong(Coverage::readFrom)
-          .min()
-          .orElse(0);
+      long position =
+          rows.stream()
+              .map(row -> row.coverage(types))
+              .map(each -> stored.hasOwnVersion() ? each.adopt(types, each.position()) : each)
+              .mapToLong(Coverage::readFrom)
+              .min()
+              .orElse(0);
+      return new Reached(position, stored.quarantined());
     } catch (SQLException | ProjectionException | EventLogException e) {
       lastFailure = e;
-      return -1;
+      return Reached.UNKNOWN;
     }
   }
 
@@ -258,8 +314,26 @@ final class OwnedProjection extends ProjectionAdapter {
   public void report(Notice notice) {
     if (notice instanceof Notice.Progressed) {
       lastFailure = null;
+      hasNoStoredFailure = false;
     }
     super.report(notice);
+  }
+
+  @Override
+  Optional<Throwable> defect(boolean isLoaded) {
+    Optional<Throwable> failed =
+        isStandby
+            ? Optional.ofNullable(observedFailure)
+            : Stream.<Throwable>concat(
+                    stops.values().stream(),
+                    quarantined().stream()
+                        .map(each -> new QuarantineException(projection.name(), each)))
+                .findFirst();
+    // Since the last tenure or observation, another instance may have passed the event.
+    failed = failed.filter(unused -> isLoaded || !hasNoStoredFailure);
+    return failed.isEmpty() && hasLateEvents
+        ? Optional.of(ProjectionException.ofLateEvents(projection.name()))
+        : failed;
   }
 
   @Override

@@ -49,7 +49,9 @@ public final class Projection {
   private final Map<String, Handler<RecordedEvent>> types;
   private final SqlHandlers sql;
   private final Duration callTimeout;
-  private final boolean allowsHiddenRows;
+  private final Declarations declared;
+
+  private record Declarations(boolean hiddenRows, boolean independentStreams) {}
 
   Projection(
       String name,
@@ -59,7 +61,7 @@ public final class Projection {
       Map<String, Handler<RecordedEvent>> types,
       SqlHandlers sql,
       Duration callTimeout,
-      boolean allowsHiddenRows) {
+      Declarations declared) {
     this.name = name;
     this.version = version;
     this.schema = schema;
@@ -67,7 +69,7 @@ public final class Projection {
     this.types = types;
     this.sql = sql;
     this.callTimeout = callTimeout;
-    this.allowsHiddenRows = allowsHiddenRows;
+    this.declared = declared;
   }
 
   /**
@@ -81,7 +83,14 @@ public final class Projection {
         NAME.matcher(name).matches(),
         "a projection name must be a letter followed by up to 99 letters, digits, '_', '.' or '-'");
     return new Projection(
-        name, 1, List.of(), Map.of(), Map.of(), SqlHandlers.NONE, Timeouts.MAX, false);
+        name,
+        1,
+        List.of(),
+        Map.of(),
+        Map.of(),
+        SqlHandlers.NONE,
+        Timeouts.MAX,
+        new Declarations(false, false));
   }
 
   /**
@@ -127,8 +136,7 @@ public final class Projection {
                 .formatted(index));
       }
     }
-    return new Projection(
-        name, version, updated, classes, types, sql, callTimeout, allowsHiddenRows);
+    return new Projection(name, version, updated, classes, types, sql, callTimeout, declared);
   }
 
   /**
@@ -141,8 +149,7 @@ public final class Projection {
   public <E> Projection on(Class<E> event, Handler<? super E> handler) {
     Map<Class<?>, Handler<Object>> updated = new LinkedHashMap<>(classes);
     updated.put(event, (value, db) -> handler.on(event.cast(value), db));
-    return new Projection(
-        name, version, schema, updated, types, sql, callTimeout, allowsHiddenRows);
+    return new Projection(name, version, schema, updated, types, sql, callTimeout, declared);
   }
 
   /**
@@ -152,8 +159,7 @@ public final class Projection {
   public Projection onType(String type, Handler<RecordedEvent> handler) {
     Map<String, Handler<RecordedEvent>> updated = new LinkedHashMap<>(types);
     updated.put(type, handler);
-    return new Projection(
-        name, version, schema, classes, updated, sql, callTimeout, allowsHiddenRows);
+    return new Projection(name, version, schema, classes, updated, sql, callTimeout, declared);
   }
 
   /**
@@ -164,20 +170,20 @@ public final class Projection {
    * @param number the version; the default is 1
    */
   public Projection version(int number) {
-    return new Projection(name, number, schema, classes, types, sql, callTimeout, allowsHiddenRows);
+    return new Projection(name, number, schema, classes, types, sql, callTimeout, declared);
   }
 
   /**
    * Sets how long a handler may take for one event while the projection runs in the background, at
    * least 1 ms. By default, there is no limit. A slower call is interrupted, its transaction is
-   * rolled back, and its stream is {@linkplain Quarantined quarantined}.
+   * rolled back, and its event has {@linkplain Quarantined failed}.
    */
   public Projection callTimeout(Duration timeout) {
     Checks.argument(
         timeout.compareTo(Duration.ofMillis(1)) >= 0,
         "the call timeout must be at least 1 ms, but is " + timeout);
     return new Projection(
-        name, version, schema, classes, types, sql, Timeouts.clamp(timeout), allowsHiddenRows);
+        name, version, schema, classes, types, sql, Timeouts.clamp(timeout), declared);
   }
 
   /**
@@ -193,16 +199,34 @@ public final class Projection {
    * }</pre>
    */
   public Projection allowHiddenRows() {
-    return new Projection(name, version, schema, classes, types, sql, callTimeout, true);
+    return with(new Declarations(true, declared.independentStreams));
+  }
+
+  /**
+   * Declares that the rows do not depend on the order of events from different streams, as when
+   * each stream has its own rows. A failing event then {@linkplain Quarantined quarantines} only
+   * its stream, and the other streams continue. By default, a projection with one partition stops
+   * at the event.
+   */
+  public Projection independentStreams() {
+    return with(new Declarations(declared.hiddenRows, true));
+  }
+
+  private Projection with(Declarations other) {
+    return new Projection(name, version, schema, classes, types, sql, callTimeout, other);
+  }
+
+  /** Returns whether streams may overtake each other. Partitions imply that declaration. */
+  boolean hasIndependentStreams(int partitions) {
+    return declared.independentStreams || partitions > 1;
   }
 
   boolean allowsHiddenRows() {
-    return allowsHiddenRows;
+    return declared.hiddenRows;
   }
 
   Projection with(SqlHandlers handlers) {
-    return new Projection(
-        name, version, schema, classes, types, handlers, callTimeout, allowsHiddenRows);
+    return new Projection(name, version, schema, classes, types, handlers, callTimeout, declared);
   }
 
   SqlHandlers sql() {

@@ -45,8 +45,8 @@ abstract class ProjectionAdapter implements Adapter {
   /** A failure that the worker does not know, or has already left behind. */
   volatile @Nullable Throwable lastFailure;
 
-  /** For each partition that keeps retrying one event, the event's last failure. */
-  final Map<Integer, Throwable> blocked = new ConcurrentHashMap<>();
+  /** The reason of each partition that has stopped at an event, as of the last tenure. */
+  final Map<Integer, RuntimeException> stops = new ConcurrentHashMap<>();
 
   /** The number of consecutive failures, as of the last report. */
   volatile int failures;
@@ -73,8 +73,8 @@ abstract class ProjectionAdapter implements Adapter {
             attempts -> Settings.NEVER);
   }
 
-  /** Returns the position according to the database, or -1 if it is unknown. */
-  abstract long storedPosition();
+  /** Returns the position according to the database. */
+  abstract Reached storedPosition();
 
   /** Returns whether the application can query the tables. */
   abstract boolean isReadable();
@@ -83,6 +83,11 @@ abstract class ProjectionAdapter implements Adapter {
   abstract boolean isStandby();
 
   abstract List<Quarantined> quarantined();
+
+  /** Returns what is wrong with the rows: a failed event, or events in the wrong order. */
+  Optional<Throwable> defect(boolean isLoaded) {
+    return Optional.empty();
+  }
 
   /** Returns the explanation if a newer version has built the tables. */
   Optional<Throwable> superseded() {

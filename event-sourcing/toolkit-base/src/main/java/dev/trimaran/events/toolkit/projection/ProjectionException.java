@@ -8,6 +8,15 @@ public final class ProjectionException extends RuntimeException {
 
   private static final long serialVersionUID = 1;
 
+  private static final String REBUILD =
+      """
+      rebuild it with projector.rebuild(projection, 1, progress -> {}), with trimaran proj rebuild \
+      FILE, or in Spring Boot with trimaran.events.projections.rebuild-on-start=true\
+      """;
+
+  private static final String INDEPENDENT =
+      "independentStreams(), or '-- independent streams' in SQL";
+
   /** Whether the projection failed because its tables cannot be created. */
   private boolean ofSchema;
 
@@ -21,6 +30,37 @@ public final class ProjectionException extends RuntimeException {
                 .formatted(projection, version, tablesVersion));
     failure.needsRebuild = true;
     return failure;
+  }
+
+  static ProjectionException ofAddedType(String projection, String type, long position) {
+    var failure =
+        new ProjectionException(
+            """
+            projection %s has gained the type %s, but its tables were built without the event of \
+            that type at position %s: %s\
+            """
+                .formatted(projection, type, position, REBUILD));
+    failure.needsRebuild = true;
+    return failure;
+  }
+
+  static ProjectionException ofLateEvents(String projection) {
+    return new ProjectionException(
+        """
+        projection %s has applied a retried stream after later events of other streams, so rows \
+        that streams share may be wrong: %s. If streams share no rows, declare %s\
+        """
+            .formatted(projection, REBUILD, INDEPENDENT));
+  }
+
+  static String describeStop(String projection, Quarantined entry) {
+    return """
+    projection %1$s has stopped at position %2$s, because later events may depend on the event \
+    that failed (%3$s). Deploy a fix, call projector.retry(projection, "%4$s") or \
+    projector.skip(projection, "%4$s"), or run trimaran proj retry %1$s %4$s --db URL (or proj \
+    skip). To let other streams continue, declare %5$s\
+    """
+        .formatted(projection, entry.position(), entry.error(), entry.stream(), INDEPENDENT);
   }
 
   static ProjectionException ofNewerTables(String projection, int version, int tablesVersion) {
@@ -77,7 +117,8 @@ public final class ProjectionException extends RuntimeException {
   }
 
   /**
-   * Returns whether the projection waits for a rebuild, because an older version built its tables.
+   * Returns whether the projection waits for a rebuild, because an older definition built its
+   * tables.
    */
   public boolean needsRebuild() {
     return needsRebuild;

@@ -34,6 +34,10 @@ final class ProjectionReporter {
     return new ProjectionReporter(other, listeners);
   }
 
+  ProjectionReporter withoutListeners() {
+    return new ProjectionReporter(onQuarantine, List.of());
+  }
+
   ProjectionReporter plusListener(ProjectionListener other) {
     return new ProjectionReporter(
         onQuarantine, Stream.concat(listeners.stream(), Stream.of(other)).distinct().toList());
@@ -56,10 +60,9 @@ final class ProjectionReporter {
     notifyListeners(listener -> listener.progressed(projection, events, lag.inputs(), quarantined));
   }
 
-  /** Reports that a stream has been quarantined (suspended) because one of its events failed. */
-  void quarantined(String projection, Quarantined stream, Throwable reason, String advice) {
-    var exception = new QuarantineException(projection, stream);
-    call(() -> LOG.log(System.Logger.Level.ERROR, exception.getMessage() + advice, reason));
+  /** Reports that a projection has stopped at an event, or has quarantined its stream. */
+  void eventFailed(String projection, Quarantined stream, String message, Throwable reason) {
+    call(() -> LOG.log(System.Logger.Level.ERROR, message, reason));
     call(() -> onQuarantine.accept(projection, stream));
     failed(projection, reason);
   }

@@ -112,6 +112,7 @@ final class ProjectionRun implements RunningProjection {
 
   @Override
   public boolean await(long position, Duration timeout) throws InterruptedException {
+    adapter().log().checkCanAwait(position);
     long deadline = System.nanoTime() + Timeouts.clamp(timeout).toNanos();
     if (!running.isStarted()) {
       return applyInline(position, deadline);
@@ -119,8 +120,8 @@ final class ProjectionRun implements RunningProjection {
     ProjectionAdapter adapter = adapter();
     Predicate<WorkerCore> isReached =
         core -> core.handledBefore() > position && !adapter.hasLostHistory;
-    long reached = positionWithin(Math.max(FIRST_READ_NANOS, deadline - System.nanoTime()));
-    while (reached <= position) {
+    Reached reached = positionWithin(Math.max(FIRST_READ_NANOS, deadline - System.nanoTime()));
+    while (reached.position() <= position) {
       long remainingNanos = deadline - System.nanoTime();
       if (remainingNanos <= 0) {
         return false;
@@ -128,12 +129,30 @@ final class ProjectionRun implements RunningProjection {
       running.runner().await(isReached, Duration.ofNanos(Math.min(remainingNanos, POLL_NANOS)));
       reached = positionWithin(deadline - System.nanoTime());
     }
+    return awaitRetry(position, reached, deadline);
+  }
+
+  /** Waits while an event that the checkpoint has passed is in quarantine. */
+  private boolean awaitRetry(long position, Reached passed, long deadline)
+      throws InterruptedException {
+    String stream =
+        passed.obstacle(position, adapter().log()).map(Quarantined::stream).orElse(null);
+    for (Reached now = passed; stream != null && !now.reflects(stream, position); ) {
+      long remainingNanos = deadline - System.nanoTime();
+      if (remainingNanos <= 0) {
+        return false;
+      }
+      TimeUnit.NANOSECONDS.sleep(Math.min(remainingNanos, POLL_NANOS));
+      now = positionWithin(deadline - System.nanoTime());
+    }
     return true;
   }
 
-  private long positionWithin(long timeoutNanos) throws InterruptedException {
+  private Reached positionWithin(long timeoutNanos) throws InterruptedException {
     OptionalLong own = ownPosition();
-    return own.isPresent() ? own.getAsLong() : stored.read(timeoutNanos);
+    return own.isPresent()
+        ? new Reached(own.getAsLong(), adapter().quarantined())
+        : stored.read(timeoutNanos);
   }
 
   /** Returns the position if this instance has loaded the checkpoint. */
@@ -149,10 +168,21 @@ final class ProjectionRun implements RunningProjection {
           core -> core.handledBefore() > position && !adapter().hasLostHistory,
           Duration.ofNanos(deadline - System.nanoTime()));
       if (position() > position) {
+        requireApplied(position);
         return true;
       }
       boolean isLate = deadline - System.nanoTime() <= 0;
-      Throwable failure = runner.worker().query(WorkerCore::failure).orElse(null);
+      Throwable failure =
+          runner
+              .worker()
+              .query(WorkerCore::failure)
+              .or(() ->
+                  position() < 0
+                      ? Optional.empty()
+                      : adapter().stops.values().stream()
+                          .filter(ProjectionException.class::isInstance)
+                          .findFirst())
+              .orElse(null);
       switch (failure) {
         case EventLogException e when e.kind() == EventLogException.Kind.UNAVAILABLE -> {}
         case RuntimeException e -> throw e;
@@ -169,12 +199,24 @@ final class ProjectionRun implements RunningProjection {
     }
   }
 
+  private void requireApplied(long position) {
+    ProjectionAdapter adapter = adapter();
+    Quarantined entry =
+        new Reached(position(), adapter.quarantined())
+            .obstacle(position, adapter.log())
+            .orElse(null);
+    if (entry != null) {
+      throw new ProjectionException(QuarantineException.describe(adapter.projection.name(), entry));
+    }
+  }
+
   /**
    * Without a loaded checkpoint, returns the stored position, or -1 if that is unknown or invalid.
    */
   @Override
   public long position() {
-    return ownPosition().orElseGet(() -> running.isStarted() ? adapter().storedPosition() : -1);
+    return ownPosition()
+        .orElseGet(() -> running.isStarted() ? adapter().storedPosition().position() : -1);
   }
 
   @Override
@@ -191,19 +233,13 @@ final class ProjectionRun implements RunningProjection {
         .failure()
         .or(() -> Optional.ofNullable(adapter.lastFailure))
         .or(adapter::superseded)
-        .or(() -> adapter.blocked.values().stream().findFirst())
-        .or(() ->
-            adapter.quarantined().stream()
-                .findFirst()
-                .filter(stream -> !adapter.isStandby())
-                .map(stream -> new QuarantineException(adapter.projection.name(), stream)));
+        .or(() -> adapter.defect(ownPosition().isPresent()));
   }
 
   /** Returns the report for the event store, which only the owner sends. */
   Optional<ProjectionReport> status() {
     ProjectionAdapter adapter = adapter();
-    boolean isFailing =
-        running.runner().worker().failure().isPresent() || !adapter.blocked.isEmpty();
+    boolean isFailing = running.runner().worker().failure().isPresent() || !adapter.stops.isEmpty();
     long position =
         Math.max(
             adapter.reportedPosition, running.runner().worker().query(WorkerCore::handledBefore));

@@ -10,7 +10,6 @@ import dev.trimaran.events.toolkit.worker.WorkScopes;
 import dev.trimaran.events.toolkit.worker.core.Coverage;
 import dev.trimaran.events.toolkit.worker.core.Result;
 import dev.trimaran.events.toolkit.worker.core.Task;
-import java.lang.System.Logger.Level;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +51,7 @@ final class ProjectionSession implements Adapter.CommittingSession {
   @Override
   public Result.OfPoll poll(boolean readsRequests) throws SQLException {
     boolean continues =
-        isInline()
+        (isInline() && adapter.quarantined().isEmpty())
             || context
                 .database()
                 .read(db ->
@@ -129,6 +128,7 @@ final class ProjectionSession implements Adapter.CommittingSession {
       }
     }
     adapter.quarantined.keySet().retainAll(opened.keySet());
+    adapter.stops.clear();
     for (var entry : opened.entrySet()) {
       adapter.quarantined.put(entry.getKey(), List.copyOf(entry.getValue().quarantined()));
       keep(entry.getKey(), entry.getValue());
@@ -160,18 +160,18 @@ final class ProjectionSession implements Adapter.CommittingSession {
       due.forEach(
           (part, writer) -> adapter.quarantined.put(part, List.copyOf(writer.quarantined())));
       retried.addAll(due.keySet());
+      adapter.hasLateEvents =
+          context
+              .database()
+              .read(db -> OutdatedTables.hasLateEvents(db, task.projection(), task.owner()));
     }
   }
 
   private ReadModelWriter.Observer observer(int part) {
     return new ReadModelWriter.Observer() {
       @Override
-      public void blocked(ProjectionException failure) {
-        Throwable previous = adapter.blocked.put(part, failure);
-        if (previous == null) {
-          adapter.logger().log(Level.ERROR, failure.getMessage());
-        }
-        context.reporter().failed(name(), failure);
+      public void stopped(ProjectionException failure) {
+        adapter.stops.put(part, failure);
       }
 
       @Override
@@ -190,8 +190,17 @@ final class ProjectionSession implements Adapter.CommittingSession {
   }
 
   private void keep(int part, ReadModelWriter writer) throws SQLException {
-    if (adapter.quarantined.getOrDefault(part, List.of()).size() != writer.quarantined().size()) {
+    Quarantined stop = writer.stop();
+    if (stop != null) {
+      adapter.stops.putIfAbsent(part, QuarantineException.of(name(), stop, stop.position()));
+    }
+    if (adapter.stops.containsKey(part)
+        || adapter.quarantined.getOrDefault(part, List.of()).size()
+            != writer.quarantined().size()) {
       adapter.quarantined.put(part, List.copyOf(writer.quarantined()));
+    }
+    if (stop == null) {
+      adapter.stops.remove(part);
     }
     ReadModelWriter previous = writers.put(part, writer);
     if (previous != null) {
@@ -217,6 +226,10 @@ final class ProjectionSession implements Adapter.CommittingSession {
     int part = commit.partition();
     List<RecordedEvent> events = commit.items().stream().map(EventPayload::eventOf).toList();
     ReadModelWriter writer = writers.remove(part);
+    if (writer != null && writer.awaitsOperator()) {
+      keep(part, writer);
+      return new Result.Committed(0);
+    }
     WorkScopes scopes = context.reporter().applying(name(), commit.items());
     try {
       writer = writer == null ? newWriter(new Partition(part, pages.parts())) : writer;
@@ -232,7 +245,7 @@ final class ProjectionSession implements Adapter.CommittingSession {
       throw e;
     } finally {
       scopes.close();
-      adapter.blocked.remove(part);
+
       if (writer != null) {
         writer.close();
       }

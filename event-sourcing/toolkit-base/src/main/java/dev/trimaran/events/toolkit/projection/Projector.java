@@ -2,13 +2,16 @@ package dev.trimaran.events.toolkit.projection;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.events.toolkit.log.EventLog;
+import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.log.EventQuery;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.process.WorkerAdmin;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
 import dev.trimaran.events.toolkit.worker.RunningWorker;
+import java.lang.System.Logger.Level;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +39,8 @@ import org.jspecify.annotations.Nullable;
  * JdbcDatabase}.
  */
 public final class Projector {
+
+  private static final Duration RESUME_TIMEOUT = Duration.ofSeconds(30);
 
   private final ProjectionContext context;
   private final InstantSource clock;
@@ -80,10 +85,10 @@ public final class Projector {
   }
 
   /**
-   * Returns a projector that calls the listener whenever a stream is {@linkplain Quarantined
-   * quarantined}, that is, suspended because one of its events failed. The listener receives the
-   * projection's name and the stream, and runs on the thread that writes the tables. Quarantined
-   * streams are also logged, and reported by {@link RunningProjection#failure}.
+   * Returns a projector that calls the listener whenever an event has {@linkplain Quarantined
+   * failed}, so that the projection stops or quarantines the event's stream. The listener receives
+   * the projection's name and the event, and runs on the thread that writes the tables. The failure
+   * is also logged, and reported by {@link RunningProjection#failure}.
    */
   public Projector onQuarantine(BiConsumer<String, Quarantined> listener) {
     return new Projector(
@@ -140,6 +145,7 @@ public final class Projector {
    * await} tries again, and throws if creation still fails.
    */
   public RunningProjection inline(Projection projection) {
+    checkRules(projection);
     return reporting(projection, owned(projection, OwnedProjection.INLINE).startInline());
   }
 
@@ -153,7 +159,8 @@ public final class Projector {
    *
    * <p>The method waits for up to 30 seconds for an unavailable database.
    *
-   * @throws ProjectionException if the tables cannot be created because the schema is invalid
+   * @throws ProjectionException if the tables cannot be created because the schema is invalid, or a
+   *     rule of a {@link SqlProjection} has a misspelled type
    */
   public RunningProjection async(Projection projection) {
     return async(projection, 1);
@@ -163,12 +170,37 @@ public final class Projector {
    * Runs a projection in the background with 1 to 64 parallel workers. The events of one stream are
    * handled in order, but events of different streams may be handled in any order. If several
    * streams update the same row, the result must therefore not depend on the order of those
-   * updates. Workers whose transactions conflict take turns, as do all workers on SQLite.
+   * updates, and a failing event {@linkplain Quarantined quarantines} only its stream. Workers
+   * whose transactions conflict take turns, as do all workers on SQLite.
    *
    * <p>The pool may have fewer connections than there are workers.
    */
   public RunningProjection async(Projection projection, int workers) {
+    checkRules(projection);
     return reporting(projection, owned(validate(projection), validate(workers)).start());
+  }
+
+  /**
+   * Returns the types in the rules of a {@link SqlProjection} that have no class and no event yet.
+   *
+   * @throws ProjectionException if one of those types looks like a mistake
+   * @hidden for the CLI
+   */
+  public List<String> unmatchedTypes(Projection projection) {
+    return UnmatchedRules.check(context, projection);
+  }
+
+  private void checkRules(Projection projection) {
+    try {
+      for (String type : unmatchedTypes(projection)) {
+        ProjectionReporter.LOG.log(
+            Level.WARNING,
+            "'-- on %s' in projection %s matches no event so far"
+                .formatted(type, projection.name()));
+      }
+    } catch (EventLogException e) {
+      // A projection starts during an outage, and its worker reports the failure.
+    }
   }
 
   private ProjectionRun owned(Projection projection, int workers) {
@@ -193,11 +225,15 @@ public final class Projector {
     return startedProjections.containsKey(projection.name());
   }
 
-  /** Returns whether the projection's tables were built by an older version of its definition. */
+  /**
+   * Returns whether the projection's tables need a {@link #rebuild}: an older version has built
+   * them, they lack earlier events of a type that the projection has gained, or a retry has changed
+   * the order of streams that are not independent.
+   */
   public boolean needsRebuild(Projection projection) {
     try {
       Ownership current = generations.find(projection);
-      return current != null && current.version() < projection.version();
+      return current != null && OutdatedTables.needRebuild(context, projection, current);
     } catch (SQLException e) {
       throw wrapFailure("read the version of", projection.name(), e);
     }
@@ -236,7 +272,9 @@ public final class Projector {
   /**
    * Rebuilds a projection by populating new tables alongside the active tables and then switching
    * readers to the new tables. Readers see no interruption, and {@linkplain Effect side effects}
-   * are not repeated. A failed rebuild leaves the active tables unchanged.
+   * are not repeated. A failed rebuild leaves the active tables unchanged. If the projection has
+   * stopped at an event, the tables are switched before that event, which is then {@linkplain
+   * #retry retried}.
    *
    * <p>Any number of instances can call this method. One of them builds a new version, while the
    * others wait. If the builder crashes, another continues its work after the {@linkplain
@@ -254,15 +292,24 @@ public final class Projector {
    *     SQLite, and while the workers' transactions conflict
    * @param watcher receives the progress several times per second
    * @throws ProjectionException if a newer version of the projection built the active tables; if a
-   *     handler fails for an event that was already applied to the active tables; if the database
-   *     fails; or if the rebuild cannot keep up with new events for ten minutes
+   *     handler fails, unless the streams are independent and the event is already in quarantine;
+   *     if the database fails; or if the rebuild cannot keep up with new events for ten minutes
    */
   public void rebuild(Projection projection, int workers, Consumer<Progress> watcher)
       throws InterruptedException {
     context.reporter().warnIfFormIsUnspecified(projection, context.events());
+    checkRules(projection);
     try {
+      boolean wasStopped = stopOf(projection) != null;
       new Rebuild(context, clock, generations, validate(projection), watcher)
           .run(validate(workers));
+      if (wasStopped) {
+        resume(projection); // The new tables end where the old tables have ended.
+        Quarantined stop = stopOf(projection);
+        if (stop != null) {
+          throw new ProjectionException(ProjectionException.describeStop(projection.name(), stop));
+        }
+      }
     } catch (SQLException e) {
       throw wrapFailure("rebuild", projection.name(), e);
     }
@@ -287,25 +334,22 @@ public final class Projector {
   // ---- quarantine
 
   /**
-   * Retries a {@linkplain Quarantined quarantined} stream by applying the failed event and the
-   * events after it, in order.
+   * Applies the event of a stream that has {@linkplain Quarantined failed}, and then the events
+   * that wait for it, in order. If the projection has stopped, this method applies events for at
+   * most 30 seconds, and leaves the others to a running instance.
    *
-   * <p>These events are applied after later events of other streams. If several streams change the
-   * same rows, the result can be wrong until you {@linkplain #rebuild rebuild} the projection.
-   * {@link Options#withPoison} can make such a projection stop instead of quarantining a stream.
-   *
-   * @throws ProjectionException if an event fails; that event and all later events stay in
-   *     quarantine
+   * @throws ProjectionException if an event fails; that event and the stream's later events keep
+   *     waiting
    */
   public void retry(Projection projection, String stream) {
-    release(projection, retries -> retries.retry(stream, false));
+    requireReleased(projection, stream, false);
   }
 
   /**
    * {@linkplain #retry Retries} every quarantined stream once. A stream that fails again does not
    * stop the others. The projection applies no new events until this method returns.
    *
-   * @return the streams that stay in quarantine
+   * @return the streams that have failed again, including any at which the projection stops next
    * @throws ProjectionException if the database fails
    */
   public List<Quarantined> retryAll(Projection projection) {
@@ -313,11 +357,19 @@ public final class Projector {
   }
 
   /**
-   * Skips the failed event of a quarantined stream and then {@linkplain #retry retries} the
-   * remaining events. Later rebuilds skip the event too.
+   * Skips the failed event of a stream and then {@linkplain #retry retries} the remaining events.
+   * Later rebuilds skip the event too.
    */
   public void skip(Projection projection, String stream) {
-    release(projection, retries -> retries.retry(stream, true));
+    requireReleased(projection, stream, true);
+  }
+
+  private void requireReleased(Projection projection, String stream, boolean skip) {
+    for (Quarantined entry : release(projection, retries -> retries.retry(stream, skip))) {
+      if (entry.stream().equals(stream)) {
+        throw new ProjectionException(ProjectionException.describeStop(projection.name(), entry));
+      }
+    }
   }
 
   private interface Request {
@@ -331,10 +383,16 @@ public final class Projector {
       try (var retries =
           new RequestedRetries(task, new InterruptibleWaits(), context.newMonitor(projection))) {
         request.execute(retries);
-        return retries.quarantined();
+        if (!retries.hasStop()) {
+          return retries.quarantined();
+        }
       } finally {
         generations.releaseIfOwned(owner);
       }
+      resume(projection);
+      return context
+          .database()
+          .read(db -> Quarantine.list(db, projection.name(), owner.generation()));
     } catch (SQLException e) {
       throw wrapFailure("retry", projection.name(), e);
     } catch (InterruptedException e) {
@@ -344,6 +402,29 @@ public final class Projector {
               + projection.name()
               + " was interrupted: retry again to continue",
           e);
+    }
+  }
+
+  private @Nullable Quarantined stopOf(Projection projection) throws SQLException {
+    Ownership current = generations.find(projection);
+    return current == null
+        ? null
+        : context.database().<@Nullable Quarantined>read(db -> Quarantine.stop(db, current));
+  }
+
+  /** Runs a stopped projection on this thread, until it stops again or has caught up. */
+  private void resume(Projection projection) throws InterruptedException {
+    long last =
+        context.log().read(Read.matching(EventQuery.ALL).backwards().atMost(1).upToDate()).last();
+    // The listeners would take the end of this run for the end of the running instance's tenure.
+    ProjectionContext own = context.with(context.reporter().withoutListeners());
+    var adapter = new OwnedProjection(own, generations, projection, OwnedProjection.INLINE, false);
+    try (var run = new ProjectionRun(context.log(), restored -> adapter)) {
+      var unused = run.await(last, RESUME_TIMEOUT);
+    } catch (ProjectionException e) {
+      if (adapter.quarantined().isEmpty()) {
+        throw e;
+      }
     }
   }
 

@@ -9,10 +9,12 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Accesses the table {@code trimaran_quarantine}, which lists the streams that are suspended
- * because one of their events failed.
+ * because one of their events failed. A row whose event the checkpoint has not passed is a
+ * <em>stop</em>: all streams of its partition wait.
  */
 final class Quarantine {
 
@@ -28,14 +30,40 @@ final class Quarantine {
 
   private Quarantine() {}
 
+  /** The entry of an interrupted retry can also be at the checkpoint, but names no failed event. */
+  static boolean isStop(Quarantined entry, long checkpoint) {
+    return entry.position() >= checkpoint && !entry.error().equals(NOT_ATTEMPTED);
+  }
+
   static List<Quarantined> list(Connection db, String projection, int generation)
       throws SQLException {
+    return select(db, projection, generation, "");
+  }
+
+  /** Returns the entry of the latest failure, which is the stop if there is one, or null. */
+  static @Nullable Quarantined latest(Connection db, Ownership owner) throws SQLException {
+    List<Quarantined> found = select(db, owner.projection(), owner.generation(), " DESC LIMIT 1");
+    return found.isEmpty() ? null : found.getFirst();
+  }
+
+  /** Returns the event at which a projection with one partition has stopped, or null. */
+  static @Nullable Quarantined stop(Connection db, Ownership owner) throws SQLException {
+    Quarantined latest = latest(db, owner);
+    List<Long> positions = ProjectionRegistry.positions(db, owner.projection(), owner.generation());
+    return latest != null && positions.size() == 1 && isStop(latest, positions.getFirst())
+        ? latest
+        : null;
+  }
+
+  private static List<Quarantined> select(
+      Connection db, String projection, int generation, String order) throws SQLException {
     return Database.query(
         db,
         """
         SELECT stream, revision, from_position, failure FROM trimaran_quarantine
         WHERE projection = ? AND generation = ? ORDER BY failed_position\
-        """,
+        """
+            + order,
         row ->
             new Quarantined(
                 decode(row.getString(1)), row.getLong(2), row.getLong(3), row.getString(4)),

@@ -7,11 +7,9 @@ import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.worker.CallMonitor;
 import dev.trimaran.events.toolkit.worker.core.Coverage;
-import java.lang.System.Logger.Level;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -47,6 +45,11 @@ final class QuarantineRetry {
       return Objects.requireNonNull(writer.quarantined(stream));
     }
 
+    /** The worker delivers the event of a stop, and removes the entry. */
+    private boolean isStop() {
+      return entry().equals(writer.stop());
+    }
+
     private long until() {
       return writer.coverage().position();
     }
@@ -62,7 +65,6 @@ final class QuarantineRetry {
   /** The streams with deleted or truncated events, which share one pass over the log. */
   private final Map<String, Target> hidden = new LinkedHashMap<>();
 
-  private final List<String> released = new ArrayList<>();
   private Map<String, Long> keys = Map.of();
   private Instant renewal = Instant.MAX;
 
@@ -96,19 +98,6 @@ final class QuarantineRetry {
     for (Target target : hidden.values()) {
       finish(target, failure);
     }
-    if (!released.isEmpty()) {
-      ProjectionReporter.LOG.log(
-          Level.WARNING,
-          """
-          projection %s has retried %s. A retried stream is applied after later events of other \
-          streams, so rebuild the projection if streams share rows.\
-          """
-              .formatted(
-                  task.projection().name(),
-                  released.size() == 1
-                      ? "stream " + released.getFirst()
-                      : released.size() + " streams"));
-    }
   }
 
   private interface Work {
@@ -134,6 +123,9 @@ final class QuarantineRetry {
   private void replayStream(Target target) throws SQLException, InterruptedException {
     if (target.skip()) {
       skip(target);
+    }
+    if (target.isStop()) {
+      return;
     }
     Set<String> types = knownTypes(target.writer()).collect(Collectors.toSet());
     var waiting = new WaitingEvents(context, target.entry(), target.until());
@@ -245,8 +237,14 @@ final class QuarantineRetry {
     var next =
         new Quarantined(
             stream, event.revision() + 1, event.position() + 1, Quarantine.NOT_ATTEMPTED);
-    Exception failure =
-        writer.replay(event, next, db -> Quarantine.update(db, task.owner(), key, next), monitor);
+    ReadModelWriter.TransactionStep step =
+        db -> {
+          Quarantine.update(db, task.owner(), key, next);
+          if (!writer.hasIndependentStreams()) {
+            Notes.markLate(db, task.owner());
+          }
+        };
+    Exception failure = writer.replay(event, next, step, monitor);
     if (failure != null) {
       var failed = Quarantine.entry(event, failure, monitor.personalData());
       writer.execute(db -> Quarantine.update(db, task.owner(), key, failed), monitor);
@@ -267,11 +265,10 @@ final class QuarantineRetry {
 
   private void finish(Target target, @Nullable RuntimeException failure)
       throws SQLException, InterruptedException {
-    if (failure == null) {
+    if (failure == null && !target.isStop()) {
       keepRunning();
       target.writer().execute(db -> Quarantine.remove(db, task.owner(), key(target)), monitor);
       target.writer().resumeStream(target.stream());
-      released.add(target.stream());
     }
     outcome.accept(target, failure);
   }

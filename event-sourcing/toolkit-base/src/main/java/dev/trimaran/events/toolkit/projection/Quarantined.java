@@ -1,10 +1,13 @@
 package dev.trimaran.events.toolkit.projection;
 
 /**
- * A stream that a projection has suspended because one of the stream's events failed. That event
- * and all later events of the stream wait for {@link Projector#retry} or {@link Projector#skip},
- * while other streams continue. If the event could not be read, each instance that becomes active
- * also tries it once.
+ * An event that has failed in a projection, and waits for {@link Projector#retry} or {@link
+ * Projector#skip}.
+ *
+ * <p>By default, the projection stops at the event, and each instance that becomes active tries it
+ * again. A projection with partitions or {@linkplain Projection#independentStreams independent
+ * streams} <em>quarantines</em> the event's stream instead: only that stream waits, and a new
+ * instance tries the event only if it could not be read.
  *
  * @param revision the revision of the first waiting event, which is the event that failed
  * @param position the log position of that event

@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,8 +34,10 @@ import org.jspecify.annotations.Nullable;
  * Only a failure of that attempt counts against its events.
  *
  * <p>A failed batch is halved and retried. This bisection finds the failing event in a few
- * transactions and commits all events before it. If the event keeps failing, its stream is
- * <em>quarantined</em>: the stream's remaining events are not applied until the stream is retried.
+ * transactions and commits all events before it. If the event keeps failing, the writer
+ * <em>stops</em>: it stores the failure, and the checkpoint stays at the event. If streams are
+ * independent, the checkpoint moves on, and the event's stream is <em>quarantined</em>: its
+ * remaining events are not applied until the stream is retried.
  */
 final class ReadModelWriter implements AutoCloseable {
   private static final int VALIDATION_TIMEOUT_SECONDS = 5;
@@ -59,8 +62,7 @@ final class ReadModelWriter implements AutoCloseable {
 
   /** Observes the events that fail in {@link #write}. */
   interface Observer {
-    /** Called when an event keeps failing, and the options allow no quarantine. */
-    void blocked(ProjectionException failure);
+    void stopped(ProjectionException failure);
 
     default void quarantined(Quarantined entry) {}
   }
@@ -84,6 +86,17 @@ final class ReadModelWriter implements AutoCloseable {
    * again.
    */
   private final Map<Long, CallTimeoutException> timedOut = new HashMap<>();
+
+  /**
+   * The stored failure of the event at the checkpoint, which is not in {@link #quarantined}. The
+   * transaction that passes the event removes it.
+   */
+  private @Nullable Quarantined stop;
+
+  /**
+   * Whether this writer has tried that event. Every tenure, and so every request, tries it anew.
+   */
+  private boolean hasTriedStop;
 
   private Coverage coverage;
   private @Nullable History history;
@@ -117,7 +130,7 @@ final class ReadModelWriter implements AutoCloseable {
         history = rows.get(partition.number()).history();
         Quarantine.list(db, owner.projection(), owner.generation()).stream()
             .filter(stream -> partition.contains(stream.stream()))
-            .forEach(stream -> quarantined.put(stream.stream(), stream));
+            .forEach(this::remember);
         skipped.addAll(Quarantine.skipped(db, owner.projection()));
         db.commit();
       } catch (SQLException | RuntimeException | Error e) {
@@ -127,6 +140,27 @@ final class ReadModelWriter implements AutoCloseable {
       }
       turn.release(link, true);
     }
+  }
+
+  private void remember(Quarantined entry) {
+    if (Quarantine.isStop(entry, coverage.position())) {
+      stop = entry;
+    } else {
+      quarantined.put(entry.stream(), entry);
+    }
+  }
+
+  boolean hasIndependentStreams() {
+    return task.projection().hasIndependentStreams(partition.of());
+  }
+
+  @Nullable Quarantined stop() {
+    return stop;
+  }
+
+  /** Returns whether this writer has stopped, and will not try the event again. */
+  boolean awaitsOperator() {
+    return hasTriedStop && !task.context().options().retriesForever();
   }
 
   Coverage coverage() {
@@ -142,7 +176,7 @@ final class ReadModelWriter implements AutoCloseable {
    *
    * @param next the position that follows the page
    * @param known the history of the log up to at least that position
-   * @return the number of events that the checkpoint has passed
+   * @return the number of events that the checkpoint has passed, which is 0 after a stop
    */
   int write(
       List<RecordedEvent> events,
@@ -163,7 +197,10 @@ final class ReadModelWriter implements AutoCloseable {
       } else if (count == 0) {
         throw new SQLException("cannot save the checkpoint: " + failure.getMessage(), failure);
       } else if (count == 1) {
-        retrySingleEvent(events.getFirst(), end, failure, monitor, observer);
+        if (!hasTriedStop) {
+          retrySingleEvent(events.getFirst(), end, failure, monitor, observer);
+        }
+        break;
       } else {
         maxEvents = count / 2;
       }
@@ -180,7 +217,7 @@ final class ReadModelWriter implements AutoCloseable {
     return count;
   }
 
-  /** Retries a failed event on its own, and quarantines its stream if every attempt fails. */
+  /** Retries a failed event on its own, and stores the failure if every attempt fails. */
   private void retrySingleEvent(
       RecordedEvent event, long next, Exception first, CallMonitor monitor, Observer observer)
       throws SQLException, InterruptedException {
@@ -195,21 +232,14 @@ final class ReadModelWriter implements AutoCloseable {
               + Quarantine.describe(event, first),
           first);
     }
-    Backoff backoff = task.context().options().poison();
+    Options options = task.context().options();
+    Backoff backoff = options.poison();
+    Backoff limit = options.retriesForever() ? Options.DEFAULT.poison() : backoff;
     Exception failure = first;
     for (int failed = 1;
-        backoff.again(failed) && !(failure instanceof CallTimeoutException);
+        limit.again(failed) && !(failure instanceof CallTimeoutException);
         failed++) {
       monitor.pause();
-      if (backoff.attempts() == Backoff.FOREVER.attempts()
-          && !Options.DEFAULT.poison().again(failed)) {
-        observer.blocked(
-            new ProjectionException(
-                "projection %s has stopped at an event, and cannot pass it until you fix the cause: %s%s"
-                    .formatted(
-                        task.projection().name(), Quarantine.describe(event, failure), advice),
-                failure));
-      }
       waits.sleep(backoff.pause(failed));
       failure = attemptInParallel(List.of(event), next, null, monitor);
       if (failure == null) {
@@ -217,23 +247,48 @@ final class ReadModelWriter implements AutoCloseable {
       }
     }
     var entry = Quarantine.entry(event, failure, monitor.personalData());
-    Exception insertFailure =
-        attemptInParallel(List.of(), next, db -> Quarantine.add(db, task.owner(), entry), monitor);
-    if (insertFailure != null) {
-      throw new SQLTransientException("cannot quarantine " + entry, insertFailure);
-    }
-    quarantined.put(event.stream(), entry);
+    boolean stops = options.retriesForever() || !hasIndependentStreams();
+    store(entry, stops ? event.position() : next, monitor);
     timedOut.remove(event.position());
-    observer.quarantined(entry);
-    task.context().reporter().quarantined(task.projection().name(), entry, failure, advice);
+    String name = task.projection().name();
+    if (stops) {
+      hasTriedStop = true;
+      var reason =
+          new ProjectionException(
+              ProjectionException.describeStop(name, entry) + advice,
+              monitor.personalData().retained(failure, Quarantine.MAX_FAILURE_LENGTH));
+      observer.stopped(reason);
+      task.context().reporter().eventFailed(name, entry, reason.getMessage(), failure);
+    } else {
+      observer.quarantined(entry);
+      String message = QuarantineException.describe(name, entry) + advice;
+      task.context().reporter().eventFailed(name, entry, message, failure);
+    }
   }
 
+  private void store(Quarantined entry, long next, CallMonitor monitor)
+      throws SQLException, InterruptedException {
+    TransactionStep replace =
+        db -> {
+          Quarantine.remove(db, task.owner(), entry.position());
+          Quarantine.add(db, task.owner(), entry);
+        };
+    Exception failure = attemptInParallel(List.of(), next, replace, monitor);
+    if (failure != null) {
+      throw new SQLTransientException("cannot store " + entry, failure);
+    }
+    remember(entry);
+  }
+
+  /** Returns the quarantined streams, followed by any stop. */
   Collection<Quarantined> quarantined() {
-    return quarantined.values();
+    return stop == null
+        ? quarantined.values()
+        : Stream.concat(quarantined.values().stream(), Stream.of(stop)).toList();
   }
 
   @Nullable Quarantined quarantined(String stream) {
-    return quarantined.get(stream);
+    return stop != null && stop.stream().equals(stream) ? stop : quarantined.get(stream);
   }
 
   /** Applies a stream's events before the entry's position, and omits the others. */
@@ -376,6 +431,7 @@ final class ReadModelWriter implements AutoCloseable {
           new CheckpointUpdate(
               task, partition.number(), turn.isAlone() ? null : PARALLEL_LOCK_TIMEOUT);
       Coverage after = apply(rows, update, batch, next, monitor);
+      boolean passesStop = removeStopBefore(after.position(), db);
       if (step != null) {
         step.run(db);
       }
@@ -383,6 +439,10 @@ final class ReadModelWriter implements AutoCloseable {
       isCommitting = true;
       db.commit();
       coverage = after;
+      if (passesStop) {
+        stop = null;
+        hasTriedStop = false;
+      }
       isReusable = true;
       return null;
     } catch (FencedException e) {
@@ -413,6 +473,14 @@ final class ReadModelWriter implements AutoCloseable {
       monitor.onAbandon(() -> {});
       turn.release(link, isReusable);
     }
+  }
+
+  private boolean removeStopBefore(long position, Connection db) throws SQLException {
+    if (stop == null || stop.position() >= position) {
+      return false;
+    }
+    Quarantine.remove(db, task.owner(), stop.position());
+    return true;
   }
 
   /** SQLite has a single write lock, so a transaction holds up any other renewal of the lease. */

@@ -74,6 +74,8 @@ final class Rebuild {
    */
   private long firstPosition = -1;
 
+  private boolean hasPartitions;
+
   Rebuild(
       ProjectionContext context,
       InstantSource clock,
@@ -100,11 +102,12 @@ final class Rebuild {
           """
               .formatted(projection.name(), shared.getFirst()));
     }
+    hasPartitions = workers > 1;
     Ownership current = generations.current(projection);
-    boolean isUpgrade = current.version() < projection.version();
+    boolean isUpgrade = OutdatedTables.needRebuild(context, projection, current);
     while (current != null) {
       projection.requireNotOlderThan(current.version());
-      if (isUpgrade && current.version() == projection.version()) {
+      if (isUpgrade && !OutdatedTables.needRebuild(context, projection, current)) {
         return; // Another builder has finished the work.
       }
       RebuildLease.Builder other = lease.blocker();
@@ -300,8 +303,15 @@ final class Rebuild {
   }
 
   private ProjectionTask task(Ownership current, Ownership next) throws SQLException {
+    // The new generation has a single partition at times, which must not change its rules.
+    boolean isPartitioned = hasPartitions || generations.positions(current).size() > 1;
     return new ProjectionTask(
-        context, projection, next, generations.quarantinedPositions(current), erasures, gate);
+        context,
+        isPartitioned ? projection.independentStreams() : projection,
+        next,
+        generations.quarantinedPositions(current),
+        erasures,
+        gate);
   }
 
   private interface Target {

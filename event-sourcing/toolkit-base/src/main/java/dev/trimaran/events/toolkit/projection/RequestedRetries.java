@@ -50,11 +50,17 @@ final class RequestedRetries implements AutoCloseable {
         .toList();
   }
 
+  /** Returns whether a partition has stopped at an event, which only a worker can pass. */
+  boolean hasStop() {
+    return writers.all().stream().anyMatch(writer -> writer.stop() != null);
+  }
+
   /** Retries one stream, and throws if it stays in quarantine. */
   void retry(String stream, boolean skip) throws SQLException, InterruptedException {
     if (writers.of(stream).quarantined(stream) == null) {
       throw new ProjectionException(
-          "stream %s is not in quarantine for projection %s".formatted(stream, name()));
+          "stream %s is not in quarantine for projection %s, and has not stopped it"
+              .formatted(stream, name()));
     }
     List<@Nullable RuntimeException> results = new ArrayList<>();
     new QuarantineRetry(task, waits, monitor, (target, failure) -> results.add(failure))

@@ -13,10 +13,10 @@ import java.util.Optional;
 public interface RunningProjection extends AutoCloseable {
 
   /**
-   * Waits until the read model reflects the given event and all earlier events. Events of
-   * {@linkplain Quarantined quarantined} streams count as processed, although they have not been
-   * applied. It does not matter which instance or which version of the projection writes the
-   * tables.
+   * Waits until the read model reflects the given event and all earlier events, except for the
+   * events of other streams that are in {@linkplain Quarantined quarantine}. An event that has
+   * failed, or waits for a failed event, is not reflected until it is retried or skipped. It does
+   * not matter which instance or which version of the projection writes the tables.
    *
    * <p>Unless the projection is inline, this method returns by its timeout even if the database
    * does not answer. A first read of another instance's checkpoint may take 500 ms, however short
@@ -25,7 +25,8 @@ public interface RunningProjection extends AutoCloseable {
    * @param position the position of the event, as returned by its append
    * @return true if the position was reached, or false if the timeout elapsed first
    * @throws ProjectionException if the projection was started with {@link Projector#inline} and
-   *     cannot continue
+   *     cannot apply the event
+   * @throws EventLogException if the event belongs to this thread's open transaction
    */
   boolean await(long position, Duration timeout) throws InterruptedException;
 
@@ -43,9 +44,10 @@ public interface RunningProjection extends AutoCloseable {
   }
 
   /**
-   * Returns the failure that currently blocks the projection, if any. The projection retries
-   * automatically. A {@link WorkerException} means that a call hangs. If the projection is running
-   * but has suspended a stream because one of the stream's events failed, returns a {@link
+   * Returns the failure that blocks the projection or leaves its rows incomplete, if any. The
+   * projection retries automatically after an outage. A {@link WorkerException} means that a call
+   * hangs. An event that has {@linkplain Quarantined failed} is reported on every instance: as a
+   * {@link ProjectionException} where it has stopped the projection, and otherwise as a {@link
    * QuarantineException}. An instance whose version is superseded returns a {@link
    * ProjectionException}, although its {@link #await} still works.
    */

@@ -4,7 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,28 +13,28 @@ import org.jspecify.annotations.Nullable;
  * waiting while the database or the pool does not answer.
  */
 final class SharedPosition {
-  private final LongSupplier source;
-  private CompletableFuture<Long> latest = CompletableFuture.completedFuture(-1L);
+  private final Supplier<Reached> source;
+  private CompletableFuture<Reached> latest = CompletableFuture.completedFuture(Reached.UNKNOWN);
 
   /** The read that has not begun, and so sees everything that was committed before a call. */
-  private @Nullable CompletableFuture<Long> queued;
+  private @Nullable CompletableFuture<Reached> queued;
 
-  SharedPosition(LongSupplier source) {
+  SharedPosition(Supplier<Reached> source) {
     this.source = source;
   }
 
-  /** Returns the position, or -1 if it is unknown after the timeout. */
-  long read(long timeoutNanos) throws InterruptedException {
+  /** Returns the position, which is unknown after the timeout. */
+  Reached read(long timeoutNanos) throws InterruptedException {
     try {
       return next().get(timeoutNanos, TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
-      return -1;
+      return Reached.UNKNOWN;
     } catch (ExecutionException e) {
       throw new ProjectionException("cannot read the checkpoint: " + e.getCause(), e.getCause());
     }
   }
 
-  private synchronized CompletableFuture<Long> next() {
+  private synchronized CompletableFuture<Reached> next() {
     if (queued == null) {
       latest = latest.handleAsync((unused, failure) -> begin(), Thread::startVirtualThread);
       queued = latest;
@@ -42,10 +42,10 @@ final class SharedPosition {
     return queued;
   }
 
-  private long begin() {
+  private Reached begin() {
     synchronized (this) {
       queued = null;
     }
-    return source.getAsLong();
+    return source.get();
   }
 }

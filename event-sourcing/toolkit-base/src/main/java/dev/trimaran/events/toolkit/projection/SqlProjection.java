@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,10 +42,13 @@ import org.jspecify.annotations.Nullable;
  * fields, and no erased events. A file without either line gets the stored form, and causes a
  * warning if one of its types was renamed, changed or removed.
  *
- * <p>The line {@code -- allow hidden rows} stands for {@link Projection#allowHiddenRows}.
+ * <p>The line {@code -- allow hidden rows} stands for {@link Projection#allowHiddenRows}, and
+ * {@code -- independent streams} for {@link Projection#independentStreams}.
  *
  * <p>An unquoted event type may contain Unicode letters, digits and the characters {@code
- * _$.:/+@#-}. Put other types in double quotes: {@code -- on "Order Placed"}.
+ * _$.:/+@#-}. Put other types in double quotes: {@code -- on "Order Placed"}. A projection does not
+ * start if an unquoted type has no event and looks like a mistake, such as a misspelling of another
+ * type.
  */
 public final class SqlProjection {
 
@@ -66,6 +70,26 @@ public final class SqlProjection {
 
   private static final Pattern HIDDEN_ROWS =
       SqlText.pattern("--\\s*allow\\s+hidden\\s+rows[\\s;]*");
+
+  private static final Pattern INDEPENDENT_STREAMS =
+      SqlText.pattern("--\\s*independent\\s+streams[\\s;]*");
+
+  /** The directives that apply to the whole file. Each number is written as 1. */
+  private static final List<String> HEADERS =
+      List.of(
+          "version 1",
+          "events current",
+          "events stored",
+          "allow hidden rows",
+          "independent streams");
+
+  /** A rule in a comment of the wrong kind or place, or with a misspelled keyword. */
+  private static final Pattern LOST_RULE =
+      Pattern.compile(
+          "(?:--+|/\\*+)\\s*(?:on[\\s_]*|(?:no|om|onn|when)\\s+)\\p{Lu}\\p{Ll}\\w*(?:\\s*,\\s*\\w+)*[\\s:*/]*");
+
+  /** A statement that has no effect on new tables, unless the schema has inserted rows. */
+  private static final Pattern CHANGES_ROWS = SqlText.pattern("(?:UPDATE|DELETE\\s+FROM)\\s+\\{");
 
   /** A comment that looks like a misspelled directive. */
   private static final Pattern MALFORMED_DIRECTIVE =
@@ -89,7 +113,7 @@ public final class SqlProjection {
   private record Statement(String sql, List<String> names, TextParameters texts) {}
 
   /** The statements under one {@code -- on} directive. */
-  private record Section(List<String> types, String sql) {}
+  private record Section(String directive, List<String> types, String sql) {}
 
   /**
    * Parses a projection.
@@ -101,6 +125,7 @@ public final class SqlProjection {
     Map<String, String> header = new HashMap<>();
     List<Section> sections = new ArrayList<>();
     List<String> types = List.of(); // empty for the first section, which is the schema
+    String rule = "";
     int start = 0;
     for (Matcher token = SqlText.OPAQUE.matcher(script); token.find(); ) {
       Matcher directive = directive(script, token);
@@ -109,7 +134,8 @@ public final class SqlProjection {
       }
       String kind = directive.group("kind");
       if (kind.equals("on")) {
-        sections.add(new Section(types, script.substring(start, token.start())));
+        sections.add(new Section(rule, types, script.substring(start, token.start())));
+        rule = token.group().strip();
         types = words(directive.group("words"));
         start = token.end();
       } else if (header.put(kind, directive.group("words")) != null) {
@@ -118,7 +144,7 @@ public final class SqlProjection {
                 .formatted(kind));
       }
     }
-    sections.add(new Section(types, script.substring(start)));
+    sections.add(new Section(rule, types, script.substring(start)));
     String name = header.get("projection");
     if (name == null || sections.size() == 1) {
       throw new ProjectionException(
@@ -133,13 +159,20 @@ public final class SqlProjection {
     byType(sections)
         .forEach(
             (type, statements) -> handlers.put(type, (values, db) -> run(statements, values, db)));
-    if (SqlText.OPAQUE
-        .matcher(script)
-        .results()
-        .anyMatch(token -> HIDDEN_ROWS.matcher(token.group()).matches())) {
+    if (hasLine(script, HIDDEN_ROWS)) {
       projection = projection.allowHiddenRows();
     }
+    if (hasLine(script, INDEPENDENT_STREAMS)) {
+      projection = projection.independentStreams();
+    }
     return projection.with(new SqlHandlers(form(script), handlers, script));
+  }
+
+  private static boolean hasLine(String script, Pattern line) {
+    return SqlText.OPAQUE
+        .matcher(script)
+        .results()
+        .anyMatch(token -> line.matcher(token.group()).matches());
   }
 
   /**
@@ -172,7 +205,8 @@ public final class SqlProjection {
    * own. Returns null if the token is not a directive.
    */
   private static @Nullable Matcher directive(String script, MatchResult token) {
-    if (!script.startsWith("--", token.start())) {
+    boolean isLostRule = LOST_RULE.matcher(token.group()).matches();
+    if (!script.startsWith("--", token.start()) && !isLostRule) {
       return null;
     }
     String line = script.substring(script.lastIndexOf('\n', token.start()) + 1, token.end());
@@ -180,7 +214,7 @@ public final class SqlProjection {
     if (directive.matches()) {
       return directive;
     }
-    if (MALFORMED_DIRECTIVE.matcher(line).matches()) {
+    if (isLostRule || MALFORMED_DIRECTIVE.matcher(line).matches()) {
       throw new ProjectionException(
 """
 '%s' is not a valid directive: write '-- on TYPE, TYPE' in lowercase at the start of the \
@@ -189,7 +223,23 @@ is an ordinary comment, start it with a different word\
 """
               .formatted(line.strip()));
     }
+    rejectMisspelledHeader(token.group());
     return null;
+  }
+
+  private static void rejectMisspelledHeader(String comment) {
+    if (Stream.of(FORM, HIDDEN_ROWS, INDEPENDENT_STREAMS)
+        .anyMatch(each -> each.matcher(comment).matches())) {
+      return;
+    }
+    String text = comment.replaceAll("\\d+", "1");
+    for (String header : HEADERS) {
+      if (UnmatchedRules.isTypo(text, header) && header.contains("1") == text.contains("1")) {
+        throw new ProjectionException(
+            "'%s' looks like a misspelled directive: write '-- %s' on a line of its own, or reword the comment"
+                .formatted(comment.strip(), header.replace("1", "NUMBER")));
+      }
+    }
   }
 
   private static List<String> words(String list) {
@@ -211,7 +261,17 @@ is an ordinary comment, start it with a different word\
 
   private static String[] schema(String script) {
     List<Statement> statements = statements(script);
+    boolean mayHaveRows = false;
     for (Statement statement : statements) {
+      mayHaveRows |=
+          SqlText.pattern("\\b(?:INSERT|MERGE|SELECT)\\b").matcher(statement.sql()).find();
+      if (!mayHaveRows
+          && statement.names().isEmpty()
+          && CHANGES_ROWS.matcher(statement.sql()).lookingAt()) {
+        throw new ProjectionException(
+            "'%s' would run only once, on an empty table: write an '-- on EVENT_TYPE' line above it"
+                .formatted(statement.sql()));
+      }
       if (!statement.names().isEmpty()) {
         throw new ProjectionException(
             ":%s refers to an event field, so its statement needs an '-- on EVENT_TYPE' line above it"
@@ -229,6 +289,20 @@ is an ordinary comment, start it with a different word\
     Map<String, List<Statement>> byType = new LinkedHashMap<>();
     for (Section section : sections) {
       List<Statement> statements = statements(section.sql());
+      if (statements.isEmpty()) {
+        throw new ProjectionException(
+            """
+            '%s' has no statement, because each '-- on' line begins a new rule: write '-- on TYPE, \
+            TYPE' for types that share statements, start a comment with a different word, or remove \
+            the line\
+            """
+                .formatted(section.directive()));
+      }
+      if (section.directive().matches(".*[:.](?:\\s*,[^\"]*)?")) {
+        throw new ProjectionException(
+            "'%s' has a type that ends in punctuation: remove it, or put double quotes around the type"
+                .formatted(section.directive()));
+      }
       for (Statement statement : statements) {
         checkHandlerStatement(statement.sql());
       }

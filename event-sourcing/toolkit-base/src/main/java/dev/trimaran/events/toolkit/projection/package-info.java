@@ -26,8 +26,9 @@
  * carries the owner's epoch. If a previous owner resumes after a pause, it finds no checkpoint with
  * its own epoch, and its transaction is rolled back.
  *
- * <p>If an event fails repeatedly, its stream is quarantined (suspended) and all other streams
- * continue.
+ * <p>If an event fails repeatedly, the projection stops at it, because later events of any stream
+ * may depend on its rows. Only if the streams are independent is the event's stream
+ * <em>quarantined</em> (suspended) while the others continue.
  *
  * <p>The main classes, starting with the lowest layer, are as follows. {@code Database} and {@code
  * Dialect} hide the differences between SQLite, H2 and PostgreSQL. {@code ProjectionRegistry}

@@ -30,6 +30,7 @@ abstract class DeploymentContract extends ProjectionContract {
   private static final JsonEvents NEW = OLD.changed("Paid", 1, data -> {});
   private static final Projection PAID =
       Projection.named("seen")
+          .independentStreams()
           .schema("CREATE TABLE {seen} (n INT, id VARCHAR(20))")
           .on(Paid.class, (event, db) -> insert(event.id(), db));
   private static final Projection BOTH =
@@ -59,7 +60,7 @@ abstract class DeploymentContract extends ProjectionContract {
 
   private void catchUp(JsonEvents events, Projection projection) throws InterruptedException {
     try (var running = reading(events).inline(projection)) {
-      assertThat(running.await(last, LONG)).isTrue();
+      ProjectionWorkers.awaitPassed(running, last);
     }
   }
 
@@ -73,7 +74,7 @@ abstract class DeploymentContract extends ProjectionContract {
   void anInstanceWithAnUpcasterTakesOverAndAppliesUnreadableEvents() throws Exception {
     try (var old = reading(OLD).async(PAID)) {
       write(NEW, "order-1", new Paid("a"), new Paid("b"));
-      assertThat(old.await(write(NEW, "order-2", new Paid("c")), LONG)).isTrue();
+      ProjectionWorkers.awaitPassed(old, write(NEW, "order-2", new Paid("c")));
       assertThat(quarantined()).hasSize(2);
 
       try (var upgraded = reading(NEW).async(PAID, 2)) {
@@ -103,7 +104,7 @@ abstract class DeploymentContract extends ProjectionContract {
     reads.set(0);
 
     try (var second = reading(broken).inline(BOTH)) {
-      assertThat(second.await(write(OLD, "unreadable", new Placed("c")), LONG)).isTrue();
+      ProjectionWorkers.awaitPassed(second, write(OLD, "unreadable", new Placed("c")));
       assertThat(quarantined()).containsExactly("unreadable", "failing");
       reading(broken).retry(BOTH, "failing"); // Releases the lease.
       assertThat(second.await(write(OLD, "other", new Placed("d")), LONG)).isTrue();

@@ -209,14 +209,16 @@ abstract class FaultContract extends VersionContract {
     Projector projector = projector();
     var cured = new AtomicBoolean();
     Projection fixed =
-        Bank.BALANCES.on(
-            Deposited.class,
-            (event, db) -> {
-              if (event.amount() == 13 && !cured.get()) {
-                throw new IllegalStateException("unlucky");
-              }
-              Bank.deposit(event, db);
-            });
+        Bank.BALANCES
+            .independentStreams()
+            .on(
+                Deposited.class,
+                (event, db) -> {
+                  if (event.amount() == 13 && !cured.get()) {
+                    throw new IllegalStateException("unlucky");
+                  }
+                  Bank.deposit(event, db);
+                });
     try (var running = projector.async(fixed)) {
       bank.deposit("ann", 1, 13, 2);
       assertThat(running.await(bank.deposit("bob", 4), LONG)).isTrue();

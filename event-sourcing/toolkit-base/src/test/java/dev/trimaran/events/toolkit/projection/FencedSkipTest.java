@@ -27,6 +27,7 @@ class FencedSkipTest {
     var database = new JdbcDatabase("jdbc:h2:mem:" + UUID.randomUUID());
     var projection =
         Projection.named("shop")
+            .independentStreams()
             .on(
                 Paid.class,
                 (event, db) -> {
@@ -37,7 +38,7 @@ class FencedSkipTest {
       var projector =
           Projector.of(store.log(), store.events(), database, options, InstantSource.system());
       try (var running = projector.inline(projection)) {
-        assertThat(running.await(1, Duration.ofMinutes(1))).isTrue();
+        ProjectionWorkers.awaitPassed(running, 1);
       }
       OwnedProjection paused = projector.adapter(projection, 1);
       Ownership former = paused.generations.acquireByForce(projection, "paused");

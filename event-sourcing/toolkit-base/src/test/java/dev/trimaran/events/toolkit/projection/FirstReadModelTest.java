@@ -143,6 +143,7 @@ class FirstReadModelTest {
   void reportsAQuarantinedStreamToTheApplication(boolean inline) throws Exception {
     Projection poisoned =
         Projection.named("poisoned")
+            .independentStreams()
             .on(
                 Deposited.class,
                 (event, db) -> {
@@ -156,7 +157,7 @@ class FirstReadModelTest {
             .onQuarantine((projection, stream) -> reported.add(projection + " " + stream.stream()));
     long last = bank.deposit("ann", 13, 1);
     try (var running = inline ? projector.inline(poisoned) : projector.async(poisoned)) {
-      assertThat(running.await(last, ProjectionContract.LONG)).isTrue();
+      ProjectionWorkers.awaitPassed(running, last);
       assertThat(running.failure())
           .get()
           .isInstanceOf(QuarantineException.class)

@@ -53,6 +53,7 @@ final class ProjectionAdminTest {
   private final AtomicInteger limit = new AtomicInteger(10);
   private final Projection payments =
       Projection.named("payments")
+          .independentStreams()
           .schema("CREATE TABLE {payments} (amount INT)")
           .on(
               Paid.class,
@@ -70,7 +71,7 @@ final class ProjectionAdminTest {
 
   private void runTo(long position) throws InterruptedException {
     try (var running = projector.async(payments, 2)) {
-      assertThat(running.await(position, Await.TIMEOUT)).isTrue();
+      ProjectionWorkers.awaitPassed(running, position);
     }
   }
 
@@ -125,7 +126,7 @@ final class ProjectionAdminTest {
         };
     try (var owner = projector.reportingTo(listener).async(payments);
         var standby = projector.async(payments)) {
-      assertThat(standby.await(last, Await.TIMEOUT)).isTrue();
+      ProjectionWorkers.awaitPassed(standby, last);
       assertLag(owner.lag(), 0);
       assertLag(standby.lag(), 0);
       Await.until(

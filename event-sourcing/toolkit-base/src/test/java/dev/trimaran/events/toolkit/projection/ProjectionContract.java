@@ -85,14 +85,16 @@ abstract class ProjectionContract {
 
   /** Returns a projection that fails on the amount 13 until the flag is set. */
   private static Projection superstitious(AtomicBoolean cured) {
-    return Bank.BALANCES.on(
-        Deposited.class,
-        (event, db) -> {
-          if (event.amount() == 13 && !cured.get()) {
-            throw new IllegalStateException("unlucky");
-          }
-          Bank.deposit(event, db);
-        });
+    return Bank.BALANCES
+        .independentStreams()
+        .on(
+            Deposited.class,
+            (event, db) -> {
+              if (event.amount() == 13 && !cured.get()) {
+                throw new IllegalStateException("unlucky");
+              }
+              Bank.deposit(event, db);
+            });
   }
 
   @Test
@@ -102,8 +104,9 @@ abstract class ProjectionContract {
     Projector projector = projector();
     try (var running = projector.async(projection)) {
       bank.deposit("bad", 1, 2, 13, 4);
-      bank.deposit("good", 5);
-      assertThat(running.await(bank.deposit("bad", 6), LONG)).isTrue();
+      long waiting = bank.deposit("bad", 6);
+      assertThat(running.await(bank.deposit("good", 5), LONG)).isTrue();
+      assertThat(running.await(waiting, Duration.ZERO)).isFalse();
 
       assertThat(Bank.shown(database())).containsEntry("good", 5L).containsEntry("bad", 5L);
       Quarantined waits = Projector.list(database()).getFirst().quarantined().getFirst();
@@ -125,14 +128,16 @@ abstract class ProjectionContract {
   @Test
   void anErrorInAHandlerQuarantinesOnlyItsStream() throws Exception {
     Projection projection =
-        Bank.BALANCES.on(
-            Deposited.class,
-            (event, db) -> {
-              if (event.amount() == 13) {
-                throw new StackOverflowError("too deep");
-              }
-              Bank.deposit(event, db);
-            });
+        Bank.BALANCES
+            .independentStreams()
+            .on(
+                Deposited.class,
+                (event, db) -> {
+                  if (event.amount() == 13) {
+                    throw new StackOverflowError("too deep");
+                  }
+                  Bank.deposit(event, db);
+                });
     try (var running = projector().async(projection)) {
       bank.deposit("bad", 13);
       assertThat(running.await(bank.deposit("good", 5), LONG)).isTrue();
@@ -167,7 +172,7 @@ abstract class ProjectionContract {
     Projection projection = superstitious(new AtomicBoolean());
     Projector projector = projector();
     try (var running = projector.inline(projection)) {
-      assertThat(running.await(bank.deposit("bad", 1, 13, 4), LONG)).isTrue();
+      ProjectionWorkers.awaitPassed(running, bank.deposit("bad", 1, 13, 4));
       projector.skip(projection, "account-bad");
       assertThat(running.await(bank.deposit("bad", 5), LONG)).isTrue();
 

@@ -79,7 +79,7 @@ class ProjectionListenerTest {
               throw new IllegalStateException("unlucky");
             });
     try (var running = projector(100).async(broken, 2)) {
-      assertThat(running.await(bank.deposit("ann", 13), ProjectionContract.LONG)).isTrue();
+      ProjectionWorkers.awaitPassed(running, bank.deposit("ann", 13));
       while (!heard.take().equals("balances failed: unlucky")) {}
       while (!heard.take().endsWith("1 quarantined")) {}
     }

@@ -46,17 +46,19 @@ final class QuarantineRetryTest {
         });
     try (var running = projector(bank.log).inline(unlucky)) {
       long last = bank.deposit("bad", 1, 2, 3, 13, 4, 5, 6);
-      assertThat(running.await(last, ProjectionContract.LONG)).isTrue();
+      ProjectionWorkers.awaitPassed(running, last);
     }
   }
 
   private static Projection handling(Handler<Deposited> first) {
-    return Bank.BALANCES.on(
-        Deposited.class,
-        (event, db) -> {
-          first.on(event, db);
-          Bank.deposit(event, db);
-        });
+    return Bank.BALANCES
+        .independentStreams()
+        .on(
+            Deposited.class,
+            (event, db) -> {
+              first.on(event, db);
+              Bank.deposit(event, db);
+            });
   }
 
   private DataSource database() {
@@ -136,7 +138,7 @@ final class QuarantineRetryTest {
   /** Appends more events and waits for the read model to catch up. */
   private void goOn(String account, long... amounts) throws Exception {
     try (var running = projector(bank.log).inline(Bank.BALANCES)) {
-      assertThat(running.await(bank.deposit(account, amounts), ProjectionContract.LONG)).isTrue();
+      ProjectionWorkers.awaitPassed(running, bank.deposit(account, amounts));
     }
   }
 

@@ -35,6 +35,7 @@ final class SqliteProjectionTest extends FaultContract {
             InstantSource.system());
     Projection hanging =
         Projection.named("hanging")
+            .independentStreams()
             .callTimeout(timeout)
             .onType(
                 "Deposited",

@@ -20,7 +20,8 @@ final class Expectation {
       inputs.add(input);
       if (event instanceof Shop.Waived) {
         late.add(input); // The first release passes over this type (rule 6).
-        if (world.operator.hasDiscardedTypes(kind)) {
+        // A projection reports that it needs a rebuild instead.
+        if (kind != Shop.Kind.PROJECTION && world.operator.hasDiscardedTypes(kind)) {
           optional.add(input);
         }
       }

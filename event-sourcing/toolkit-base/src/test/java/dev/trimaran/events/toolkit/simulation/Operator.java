@@ -4,7 +4,9 @@ import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.process.Stuck;
 import dev.trimaran.events.toolkit.process.WorkerAdmin;
 import dev.trimaran.events.toolkit.process.WorkerStatus;
+import dev.trimaran.events.toolkit.projection.Options;
 import dev.trimaran.events.toolkit.projection.ProjectionException;
+import dev.trimaran.events.toolkit.projection.ProjectionWorkers;
 import dev.trimaran.events.toolkit.projection.Projector;
 import dev.trimaran.events.toolkit.serialization.SerializationException;
 import dev.trimaran.events.toolkit.status.Lag;
@@ -197,6 +199,10 @@ final class Operator {
           && instance.worker.failure().orElse(null) instanceof ProjectionException e
           && Projector.isPermanent(e)
           && !status(instance.kind).isEmpty()) {
+        if (e.needsRebuild()) {
+          refill(instance.release, e);
+          return true;
+        }
         // A missed event that fails cannot be quarantined.
         world.require(
             world.hasProjectedLostEvent || (world.has(Fault.ADDED_TYPE) && e.getCause() != null),
@@ -206,5 +212,20 @@ final class Operator {
       }
     }
     return false;
+  }
+
+  /** Stands for a rebuild, which needs threads: the tables are refilled with the given types. */
+  private void refill(Release release, ProjectionException reason) {
+    world.require(
+        hasDiscardedTypes(Shop.Kind.PROJECTION), "a deployment needs a rebuild: " + reason);
+    reset(Shop.Kind.PROJECTION);
+    ProjectionWorkers.claimOnce(
+        Projector.of(
+            world.log.direct,
+            release.events(),
+            world.database.viewOf(null),
+            Options.DEFAULT,
+            world::wall),
+        Shop.inSql(release));
   }
 }

@@ -137,9 +137,12 @@ final class Shop {
         var projector =
             Projector.of(
                 log, events, world.database.viewOf(instance), options, instance.clock.wall());
+        projection = world.usesSql ? inSql(instance.release) : projection;
+        // Earlier releases quarantine the streams of every projection.
+        boolean quarantines = world.hasIndependentStreams || instance.isRelease070;
         yield ProjectionWorkers.of(
             projector,
-            world.usesSql ? inSql(instance.release) : projection,
+            quarantines ? projection.independentStreams() : projection,
             world.partitions,
             instance.clock);
       }
@@ -147,7 +150,7 @@ final class Shop {
   }
 
   /** Derives a payment's number from its amount, which is right only in the current form. */
-  private static Projection inSql(Release release) {
+  static Projection inSql(Release release) {
     return SqlProjection.parse(
         """
         -- projection shop

@@ -87,10 +87,12 @@ final class SimulatedDatabase implements AutoCloseable {
             SimulatedDatabase.class.getClassLoader(), new Class<?>[] {type}, handler));
   }
 
+  /** Returns the event numbers of the orders that match a SQL pattern, in the order of arrival. */
   List<String> rows(String order) throws SQLException {
     List<String> numbers = new ArrayList<>();
     try (Connection db = borrow(null);
-        var query = db.prepareStatement("SELECT number FROM seen WHERE id = ? ORDER BY arrival")) {
+        var query =
+            db.prepareStatement("SELECT number FROM seen WHERE id LIKE ? ORDER BY arrival")) {
       query.setString(1, order);
       for (ResultSet rows = query.executeQuery(); rows.next(); ) {
         numbers.add(rows.getString(1));

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -40,6 +41,9 @@ final class Simulation implements AutoCloseable {
   final int partitions;
   final int maxConcurrency;
   final boolean usesSql;
+
+  /** Whether the projection declares that it may quarantine a stream, instead of stopping. */
+  final boolean hasIndependentStreams;
 
   /** Whether the log rejects an instance that has seen a lost event. */
   final boolean isGuarded;
@@ -93,7 +97,7 @@ final class Simulation implements AutoCloseable {
       faults.remove(Fault.ADDED_TYPE); // The log could lose the only record of the added type.
     }
     callTimeout = has(Fault.TIMEOUT) ? Duration.ofMillis(Shop.LEASE_MS / 2) : Timeouts.MAX;
-    partitions = 1 + random.nextInt(2);
+    partitions = pick(List.of(1, 1, 2));
     maxConcurrency = pick(List.of(1, 3, MAX_CONCURRENCY, MAX_CONCURRENCY));
     isGuarded = random.nextBoolean();
     hasRelease070 = random.nextInt(3) == 0;
@@ -104,6 +108,7 @@ final class Simulation implements AutoCloseable {
     if (random.nextInt(3) == 0) {
       kinds.add(Shop.Kind.PROJECTION);
     }
+    hasIndependentStreams = random.nextInt(4) == 0;
   }
 
   void require(boolean condition, String violation) {
@@ -236,9 +241,31 @@ final class Simulation implements AutoCloseable {
             "the read model has " + rows + " instead of " + expected);
       }
     }
+    if (kinds.contains(Shop.Kind.PROJECTION)
+        && partitions == 1
+        && !hasIndependentStreams
+        && !hasRelease070) {
+      checkOrderAcrossStreams();
+    }
     erasures.check();
     parallel.check();
     operator.checkNothingRemains();
+  }
+
+  /** Only the type that a rollback passes over may be late. Event numbers increase with the log. */
+  private void checkOrderAcrossStreams() throws SQLException {
+    Set<String> late = new HashSet<>();
+    for (String order : customers.orders) {
+      late.addAll(new Expectation(this, Shop.Kind.PROJECTION, order).late);
+    }
+    List<Integer> numbers =
+        database.rows("%").stream()
+            .filter(row -> !late.contains(row))
+            .map(Integer::valueOf)
+            .toList();
+    require(
+        numbers.equals(numbers.stream().sorted().toList()),
+        "a projection has passed a failed event: " + numbers);
   }
 
   /** The older instances keep running, so one newer instance of each kind must take over. */

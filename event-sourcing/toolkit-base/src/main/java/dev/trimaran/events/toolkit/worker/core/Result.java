@@ -110,6 +110,9 @@ public sealed interface Result {
   record Threw(Throwable cause, String reason, String input, boolean isUnreadable)
       implements OfCall {}
 
-  /** The first items have been applied, or their streams are stuck. */
+  /**
+   * The first items have been applied, or their streams are stuck. No item has been applied if the
+   * worker has stopped at the first one.
+   */
   record Committed(int items) implements OfCommit {}
 }

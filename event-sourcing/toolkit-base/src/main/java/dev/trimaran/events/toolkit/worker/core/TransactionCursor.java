@@ -74,6 +74,10 @@ final class TransactionCursor extends Cursor {
       pass(count);
       committed = coverage().readFrom();
       committedMs = step.nowMs;
+      if (count == 0 && hasItems()) {
+        lane.pause(Settings.NEVER);
+        tenure.report();
+      }
     }
   }
 }
