@@ -145,6 +145,25 @@ class ReadModelSetupTest {
   }
 
   @Test
+  void rebuildsAProjectionThatHasGainedAType() {
+    Projection earlier =
+        Projection.named("books")
+            .schema("CREATE TABLE {books} (id VARCHAR(255))")
+            .onType("Sold", (e, db) -> {});
+    runner
+        .withBean("books", Projection.class, () -> earlier)
+        .run(context ->
+            context
+                .getBean(RunningProjections.class)
+                .get("books")
+                .await(list("b1"), Await.TIMEOUT));
+    release(1)
+        .run(context -> assertThat(health(context).status()).isEqualTo(HealthCheck.Status.DOWN));
+    release(1).withPropertyValues(REBUILD).run(context -> listAndAwait(context, "books", "b2"));
+    assertThat(ids("books")).containsExactlyInAnyOrder("b1", "b2");
+  }
+
+  @Test
   void hibernateLeavesTheReadModelAloneWhenItCreatesTheSchema() {
     release(2)
         .withUserConfiguration(Jpa.class)

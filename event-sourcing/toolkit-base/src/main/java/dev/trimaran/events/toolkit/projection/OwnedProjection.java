@@ -305,7 +305,8 @@ final class OwnedProjection extends ProjectionAdapter {
               .orElse(0);
       return new Reached(position, stored.quarantined());
     } catch (SQLException | ProjectionException | EventLogException e) {
-      lastFailure = e;
+      // The worker reports a missing rebuild itself, and notices when it has happened.
+      lastFailure = e instanceof ProjectionException failure && failure.needsRebuild() ? null : e;
       return Reached.UNKNOWN;
     }
   }

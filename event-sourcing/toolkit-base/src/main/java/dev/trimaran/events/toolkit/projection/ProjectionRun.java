@@ -129,7 +129,11 @@ final class ProjectionRun implements RunningProjection {
       running.runner().await(isReached, Duration.ofNanos(Math.min(remainingNanos, POLL_NANOS)));
       reached = positionWithin(deadline - System.nanoTime());
     }
-    return awaitRetry(position, reached, deadline);
+    try {
+      return awaitRetry(position, reached, deadline);
+    } catch (EventLogException e) {
+      return false; // Only the log knows whether the event belongs to a quarantined stream.
+    }
   }
 
   /** Waits while an event that the checkpoint has passed is in quarantine. */

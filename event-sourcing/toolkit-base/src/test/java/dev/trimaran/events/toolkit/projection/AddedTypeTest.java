@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.events.toolkit.projection.Bank.Deposited;
 import dev.trimaran.events.toolkit.projection.Bank.Opened;
+import dev.trimaran.testsupport.Await;
 import java.time.Duration;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -48,6 +49,7 @@ class AddedTypeTest {
 
         projector.rebuild(NEW, 1, progress -> {});
         assertThat(projector.needsRebuild(NEW)).isFalse();
+        Await.until("the failure ends", () -> gained.failure().isEmpty());
         assertThat(gained.await(bank.deposit("ann", 6), LONG)).isTrue();
         assertThat(Bank.shown(database)).isEqualTo(bank.expected());
       }

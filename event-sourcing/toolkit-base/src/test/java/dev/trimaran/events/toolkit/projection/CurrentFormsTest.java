@@ -179,7 +179,8 @@ class CurrentFormsTest {
   void aNewerVersionWaitsForAnInstanceWithTheUpcaster() throws Exception {
     append("Paid", "{'amount':3,'currency':'USD'}", VERSION_2);
 
-    assertThat(run(JsonEvents.of(), payments(CURRENT, "Paid"))).isEmpty();
+    assertThatThrownBy(() -> run(JsonEvents.of(), payments(CURRENT, "Paid")))
+        .hasMessageContaining("has stopped");
     assertThat(run(EVOLVED, payments(CURRENT, "Paid"))).containsExactly("Paid 3 USD");
   }
 

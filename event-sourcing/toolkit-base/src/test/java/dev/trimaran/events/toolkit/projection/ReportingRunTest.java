@@ -57,11 +57,20 @@ class ReportingRunTest {
     try (var unused = projector("a.db", heard::add).async(broken, 2)) {
       hear("balances", State.RUNNING, last + 1, 1);
       try (var standby = projector("a.db", ofStandby::add).async(broken)) {
-        assertThat(standby.await(last, ProjectionContract.LONG)).isTrue();
+        ProjectionWorkers.awaitPassed(standby, last);
       }
     }
     hear("balances", State.STOPPED, last + 1, 1);
     assertThat(ofStandby).isEmpty();
+  }
+
+  @Test
+  void reportsFailingAtThePositionOfAStop() throws Exception {
+    Projection broken = Bank.BALANCES.on(Deposited.class, (event, db) -> db.update("no SQL"));
+    long last = bank.deposit("ann", 13);
+    try (var unused = projector("a.db", heard::add).async(broken)) {
+      hear("balances", State.FAILING, last, 1);
+    }
   }
 
   @Test
