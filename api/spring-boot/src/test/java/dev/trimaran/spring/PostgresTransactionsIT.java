@@ -268,6 +268,10 @@ class PostgresTransactionsIT {
               .isTrue();
           long pending = open(store, "a");
           assertThat(owners.await(committed, Await.TIMEOUT)).isTrue();
+          assertThatThrownBy(() -> owners.await(pending, Await.TIMEOUT))
+              .hasMessageContaining("after the commit");
+          assertThatThrownBy(() -> handler.await(pending, Await.TIMEOUT))
+              .hasMessageContaining("after the commit");
           context.getBean(PlatformTransactionManager.class).commit(transaction);
           assertThat(owners.await(pending, Await.TIMEOUT)).isTrue();
         });
