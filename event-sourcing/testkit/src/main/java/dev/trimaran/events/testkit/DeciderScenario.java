@@ -75,21 +75,19 @@ final class DeciderScenario<C, S, E> {
   }
 
   private void evolve(E event) {
-    var guard = new StateGuard(initial, state);
-    state = decider.evolve(state, event);
-    guard.check();
+    state = new StateGuard(initial, state).around(() -> decider.evolve(state, event));
   }
 
   private List<E> tryDecide(C command) {
     rejection = null;
-    var guard = new StateGuard(initial, state);
-    try {
-      return decider.decide(command, state);
-    } catch (RuntimeException e) {
-      rejection = e;
-      return List.of();
-    } finally {
-      guard.check();
-    }
+    return new StateGuard(initial, state)
+        .around(() -> {
+          try {
+            return decider.decide(command, state);
+          } catch (RuntimeException e) {
+            rejection = e;
+            return List.of();
+          }
+        });
   }
 }

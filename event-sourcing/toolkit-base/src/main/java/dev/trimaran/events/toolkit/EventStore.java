@@ -468,7 +468,7 @@ public final class EventStore implements AutoCloseable {
    * Tests can pass a manual clock.
    */
   public <S, E> ProcessWorker<S, E> worker(ProcessDefinition<S, E> processes, InstantSource clock) {
-    var worker = new ProcessWorker<>(processes, log, events, handler.forUniqueIds(), clock);
+    var worker = new ProcessWorker<>(processes, log, events, handler, clock);
     extensions.processListeners().forEach(worker::reportingTo);
     HandlerGroup group = extensions.handlers();
     if (group != null) {

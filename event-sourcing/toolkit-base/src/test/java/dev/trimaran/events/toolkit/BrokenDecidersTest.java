@@ -22,10 +22,12 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -180,6 +182,45 @@ class BrokenDecidersTest {
       assertThat(worker.stuck()).isEmpty();
     }
     assertThat(store.read("order")).containsExactly(new Paid("1"), new Refunded("1"));
+  }
+
+  @Test
+  void aProcessThatChangesItsStateInPlaceIsStuck() throws Exception {
+    store.append("order", ExpectedRevision.ANY, List.of(new Paid("1")));
+    Decider<Input<Paid>, Set<Action>, Action> collecting =
+        Decider.of(
+            new HashSet<>(),
+            (input, seen) -> List.of(new Remember(new Paid("any"))),
+            (seen, action) -> {
+              seen.add(action);
+              return seen;
+            });
+    var definition =
+        ProcessDefinition.of("collecting", collecting)
+            .follows(Paid.class, Paid::order)
+            .remembers(Paid.class);
+    try (var worker = store.worker(definition)) {
+      run(worker);
+      worker.retry("1");
+      assertThat(worker.stuck()).singleElement().asString().contains("must be immutable");
+    }
+  }
+
+  @Test
+  void aCommandOnAStreamWithAForeignEventNamesTheStream() throws Exception {
+    store.append("order", ExpectedRevision.ANY, List.of(new Paid("1")));
+    Decider<Input<Paid>, Integer, Action> sending =
+        Decider.of(0, (input, unused) -> List.of(new Send("order", new Ship("1"))), (n, _) -> n);
+    Decider<Ship, Integer, Shipped> counting =
+        Decider.of(0, (ship, count) -> List.of(), (count, shipped) -> count + 1);
+    var definition =
+        ProcessDefinition.of("sending", sending)
+            .follows(Paid.class, Paid::order)
+            .commands(Ship.class, counting);
+    try (var worker = store.worker(definition)) {
+      run(worker);
+      assertThat(worker.stuck()).singleElement().asString().contains("(Paid) of stream order");
+    }
   }
 
   @Test

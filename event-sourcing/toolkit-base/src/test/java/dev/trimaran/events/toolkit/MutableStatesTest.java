@@ -118,6 +118,22 @@ class MutableStatesTest {
   }
 
   @Test
+  void acceptsADeciderThatSharesItsInitialStateWithARejectedOne() {
+    Decider<Integer, List<Integer>, Added> lazilyMutable =
+        adding(
+            List.of(),
+            (items, event) -> {
+              List<Integer> own = items.isEmpty() ? new ArrayList<>() : items;
+              own.add(event.amount());
+              return own;
+            });
+    store.handle("a", lazilyMutable, 1);
+    assertThatThrownBy(() -> store.handle("a", lazilyMutable, 2)).hasMessageContaining("immutable");
+    assertThat(store.handle("b", adding(List.of(), (items, event) -> items), 1).events())
+        .hasSize(1);
+  }
+
+  @Test
   void acceptsCachedResultsAndCopiedCollections() {
     Decider<Integer, Memoized, Added> decider =
         Decider.of(

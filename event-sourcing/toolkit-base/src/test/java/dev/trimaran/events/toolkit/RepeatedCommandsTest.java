@@ -67,6 +67,17 @@ class RepeatedCommandsTest {
   }
 
   @Test
+  void givesTheEventsOfOneIdInSeveralStreamsDifferentIds() {
+    for (int repetition = 0; repetition < 2; repetition++) {
+      store.decide(Query.tagged("room:2"), COUNT, List.of(new Reserved("2", "bob")), id);
+      store.decide(Query.tagged("room:3"), COUNT, List.of(new Reserved("3", "eve")), id);
+      store.handle("east", COUNT, ANN, id);
+      store.handle("west", COUNT, ANN, id);
+    }
+    assertThat(storedIds()).hasSize(4).doesNotHaveDuplicates().allMatch(id -> id.version() == 3);
+  }
+
+  @Test
   void recognizesEventsWhoseIdsDoNotDependOnTheStream() {
     var event = store.events().write(EventIds.of(id, 0), ANN.getFirst(), EventContext.NONE);
     store.log().append(Append.to("room-1", ExpectedRevision.ANY, List.of(event)));

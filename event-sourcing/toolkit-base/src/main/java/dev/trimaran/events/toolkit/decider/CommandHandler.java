@@ -15,6 +15,7 @@ import dev.trimaran.events.toolkit.snapshot.Snapshots;
 import dev.trimaran.events.toolkit.worker.contention.CommandTurn;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
@@ -38,7 +39,8 @@ public final class CommandHandler {
   private final SnapshotStore snapshots;
   private final Mode mode;
 
-  private record Mode(boolean savesAfterReads, boolean hasIdsPerStream) {}
+  /** The fenced log is null unless the commands are those of a process manager. */
+  private record Mode(boolean savesAfterReads, @Nullable EventLog fenced) {}
 
   /** Creates a handler that does not use snapshots. */
   public CommandHandler(EventLog log, EventSerializer events, RetryPolicy retries) {
@@ -47,7 +49,7 @@ public final class CommandHandler {
 
   public CommandHandler(
       EventLog log, EventSerializer events, RetryPolicy retries, Snapshots snapshots) {
-    this(log, events, retries, new SnapshotStore(log, snapshots), new Mode(true, false));
+    this(log, events, retries, new SnapshotStore(log, snapshots), new Mode(true, null));
   }
 
   private CommandHandler(
@@ -65,28 +67,19 @@ public final class CommandHandler {
 
   /** Returns a handler that saves a due snapshot only after a command has appended events. */
   public CommandHandler savingOnlyAfterWrites() {
-    return new CommandHandler(
-        log, events, retries, snapshots, new Mode(false, mode.hasIdsPerStream()));
+    return new CommandHandler(log, events, retries, snapshots, new Mode(false, mode.fenced()));
   }
 
   /**
-   * Returns a handler whose commands read and append through another view of the same log.
+   * Returns a handler for the commands of a process manager, which are appended through its fenced
+   * view of the log. The ID of such a command is used on one stream only, so the IDs of its events
+   * are exactly those of {@link EventIds#of}.
    *
    * @hidden for the toolkit's own packages
    */
-  public CommandHandler withLog(EventLog view) {
-    return new CommandHandler(view, events, retries, snapshots, mode);
-  }
-
-  /**
-   * Returns a handler for commands whose IDs are never used on a second stream, so that the IDs of
-   * their events are exactly those of {@link EventIds#of}.
-   *
-   * @hidden for the toolkit's own packages
-   */
-  public CommandHandler forUniqueIds() {
+  public CommandHandler forProcesses(EventLog fenced) {
     return new CommandHandler(
-        log, events, retries, snapshots, new Mode(mode.savesAfterReads(), false));
+        log, events, retries, snapshots, new Mode(mode.savesAfterReads(), fenced));
   }
 
   private void saveAfterRead(Fold<?, ?> fold) {
@@ -175,7 +168,8 @@ public final class CommandHandler {
         return unchanged(fold);
       }
       AppendResult result =
-          log.append(scope.append(proposed(scope, decision.events(), id), fold.last()));
+          Objects.requireNonNullElse(mode.fenced(), log)
+              .append(scope.append(proposed(scope, decision.events(), id), fold.last()));
       if (id != null && isRepeated(result)) {
         // The log knows the command although the scope did not, for example after a deletion.
         fold.catchUp(firstEventId);
@@ -295,7 +289,7 @@ public final class CommandHandler {
     for (int i = 0; i < newEvents.size(); i++) {
       ids.add(command == null ? UUID.randomUUID() : EventIds.of(command, i));
     }
-    if (command != null && mode.hasIdsPerStream()) {
+    if (command != null && mode.fenced() == null) {
       String stream =
           scope.streamOf(() -> events.write(command, newEvents.getFirst(), EventContext.NONE));
       ids.replaceAll(id -> EventIds.inStream(id, stream));

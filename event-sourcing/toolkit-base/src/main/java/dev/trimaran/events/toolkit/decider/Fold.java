@@ -78,21 +78,7 @@ final class Fold<S, E> {
    */
   boolean catchUp(@Nullable UUID id) {
     found = false;
-    var guard = new StateGuard(initial, initial);
-    Page page;
-    try {
-      do {
-        page = read();
-        for (RecordedEvent event : page.events()) {
-          apply(event);
-          found |= id != null && EventIds.isSame(event.id(), id);
-        }
-        next = page.next();
-      } while (!page.end());
-    } finally {
-      guard.check();
-    }
-    last = page.last();
+    last = new StateGuard(initial, initial).around(() -> applyNewEvents(id));
     if (last == Page.ENDED) {
       throw new EventLogException(
           EventLogException.Kind.INVALID,
@@ -104,6 +90,20 @@ final class Fold<S, E> {
       lacksIndex = session.lacksIndex();
     }
     return found;
+  }
+
+  /** Returns the scope's {@link Page#last}. */
+  private long applyNewEvents(@Nullable UUID id) {
+    Page page;
+    do {
+      page = read();
+      for (RecordedEvent event : page.events()) {
+        apply(event);
+        found |= id != null && EventIds.isSame(event.id(), id);
+      }
+      next = page.next();
+    } while (!page.end());
+    return page.last();
   }
 
   /**

@@ -26,13 +26,9 @@ public record PastStates(EventLog log, EventSerializer events, Snapshots snapsho
   public <S, E> S stateWhile(
       Decider<?, S, E> decider, long included, Predicate<RecordedEvent> isIncluded) {
     S initial = decider.initial();
-    var guard = new StateGuard(initial, initial);
-    try {
-      var replay = new Replay<>(events, decider, new Scope.Stream(stream));
-      return replayWhile(replay, start(initial, included, isIncluded), isIncluded);
-    } finally {
-      guard.check();
-    }
+    var replay = new Replay<>(events, decider, new Scope.Stream(stream));
+    return new StateGuard(initial, initial)
+        .around(() -> replayWhile(replay, start(initial, included, isIncluded), isIncluded));
   }
 
   private <S> SnapshotSession.Start<S> start(

@@ -6,6 +6,7 @@ import dev.trimaran.events.toolkit.serialization.EventSerializer;
 import dev.trimaran.events.toolkit.serialization.SerializationException;
 import dev.trimaran.events.toolkit.serialization.Shredded;
 import java.util.List;
+import java.util.Objects;
 
 /** Applies the stored events of a scope to a decider's state. */
 record Replay<S, E>(EventSerializer events, Decider<?, S, E> decider, Scope scope) {
@@ -32,11 +33,14 @@ record Replay<S, E>(EventSerializer events, Decider<?, S, E> decider, Scope scop
       for (Object value : scope.within(event, values, events)) {
         next = decider.evolve(next, (E) value);
       }
-    } catch (ClassCastException e) {
-      throw new SerializationException(
-          "the decider cannot apply %s: %s. %s"
-              .formatted(describe(event), e.getMessage(), adviceForForeignEvent()),
-          e);
+    } catch (RuntimeException e) {
+      // A process manager wraps the exceptions of its deciders.
+      if (Objects.requireNonNullElse(e.getCause(), e) instanceof ClassCastException cast) {
+        throw new SerializationException(
+            "the decider cannot apply %s. %s".formatted(describe(event), adviceForForeignEvent()),
+            cast);
+      }
+      throw e;
     }
     return next;
   }

@@ -3,6 +3,7 @@ package dev.trimaran.events.toolkit.decider;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,25 +15,36 @@ import org.jspecify.annotations.Nullable;
 public final class StateGuard {
 
   /**
-   * The initial states of the deciders that have failed the check. Repeating a change, such as
-   * setting a flag, changes nothing, so a retry would otherwise pass with the wrong initial state.
+   * The initial states that a decider has changed. Repeating a change, such as setting a flag,
+   * changes nothing, so a retry would otherwise pass with the wrong initial state.
    */
   private static final List<WeakReference<Object>> CHANGED = new CopyOnWriteArrayList<>();
 
   private final @Nullable Object initial;
   private final @Nullable Object state;
+  private final long initialFingerprint;
   private final long fingerprint;
 
   /** Records the content of a state, before it is passed to the decider with this initial state. */
   public StateGuard(@Nullable Object initial, @Nullable Object state) {
     this.initial = initial;
     this.state = state;
+    this.initialFingerprint = Fingerprint.of(initial);
     this.fingerprint = Fingerprint.of(state);
+  }
+
+  /** Runs the decider's code, and then the {@link #check}, even if that code has thrown. */
+  public <T extends @Nullable Object> T around(Supplier<T> code) {
+    try {
+      return code.get();
+    } finally {
+      check();
+    }
   }
 
   /** Throws an {@link IllegalStateException} if the state has changed since it was recorded. */
   @SuppressWarnings("ReferenceEquality") // An equal state of another decider is intact.
-  public void check() {
+  void check() {
     boolean isKnown =
         initial != null
             && !CHANGED.isEmpty()
@@ -40,7 +52,7 @@ public final class StateGuard {
     if (state == null || (!isKnown && Fingerprint.of(state) == fingerprint)) {
       return;
     }
-    if (!isKnown) {
+    if (!isKnown && Fingerprint.of(initial) != initialFingerprint) {
       CHANGED.removeIf(each -> each.get() == null);
       CHANGED.add(new WeakReference<>(initial));
     }

@@ -350,6 +350,11 @@ public final class MemoryEventLog implements EventLog {
   }
 
   @Override
+  public boolean isDurable() {
+    return false;
+  }
+
+  @Override
   public void close() {
     TypeCaches.clear();
   }

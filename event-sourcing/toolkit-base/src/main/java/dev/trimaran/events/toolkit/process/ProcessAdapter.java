@@ -147,7 +147,7 @@ final class ProcessAdapter<S, E> extends LogAdapter {
   private final class Steps extends RoutingSession<E> {
     private final EventLog fenced = new FencedLog(log(), ProcessAdapter.this.lease.fence());
     private final StepLog steps = new StepLog(fenced, definition.name());
-    private final CommandHandler handler = setup.handler().withLog(fenced);
+    private final CommandHandler handler = setup.handler().forProcesses(fenced);
     private final InstanceCache<S, E> instances = new InstanceCache<>();
     private final long claimedAt = ProcessAdapter.this.lease.lastWrite().position();
     private final ErasureWatch erasures =

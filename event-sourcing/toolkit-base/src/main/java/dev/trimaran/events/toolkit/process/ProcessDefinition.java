@@ -119,7 +119,7 @@ public final class ProcessDefinition<S, E> {
   public <T extends E> ProcessDefinition<S, E> follows(
       Class<T> event, Function<T, @Nullable String> process) {
     var copy = new ProcessDefinition<>(this);
-    HiddenTypes.warnIfHidden("follows", event, followed.keySet());
+    HiddenTypes.requireVisible("follows", event, followed.keySet());
     copy.followed.put(event, value -> process.apply(event.cast(value)));
     return copy;
   }
@@ -129,7 +129,7 @@ public final class ProcessDefinition<S, E> {
    */
   public <C> ProcessDefinition<S, E> commands(Class<C> commands, Decider<C, ?, ?> commandDecider) {
     var copy = new ProcessDefinition<>(this);
-    HiddenTypes.warnIfHidden("commands", commands, deciders.keySet());
+    HiddenTypes.requireVisible("commands", commands, deciders.keySet());
     copy.deciders.put(commands, commandDecider);
     return copy;
   }

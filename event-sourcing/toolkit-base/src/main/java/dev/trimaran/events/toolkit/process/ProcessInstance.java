@@ -2,6 +2,7 @@ package dev.trimaran.events.toolkit.process;
 
 import dev.trimaran.events.toolkit.context.EventContext;
 import dev.trimaran.events.toolkit.decider.Decider;
+import dev.trimaran.events.toolkit.decider.StateGuard;
 import dev.trimaran.events.toolkit.limits.SubjectMetadata;
 import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
@@ -22,6 +23,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +41,7 @@ final class ProcessInstance<S, E> {
   private final ProcessValues json;
   private final StepHistory history;
   private final EventSerializer events;
+  private final S initial;
 
   /** Only a decision updates the state, so the decider never sees the rest of an erased process. */
   private S state;
@@ -55,7 +58,8 @@ final class ProcessInstance<S, E> {
     this.json = json;
     this.history = history;
     this.events = events;
-    this.state = definition.decider().initial();
+    this.initial = definition.decider().initial();
+    this.state = initial;
   }
 
   StepHistory history() {
@@ -123,14 +127,11 @@ final class ProcessInstance<S, E> {
    */
   boolean decide(Delivery<E> delivery, CallMonitor monitor) {
     var decider = new MonitoredDecider<>(definition.decider(), monitor);
-    for (RecordedStep recorded : history.stepsFrom(appliedBefore)) {
-      state = recorded.metadata().call(() -> stateAfter(decider, recorded.step()));
-      appliedBefore = recorded.position() + 1;
-    }
-    List<Action> actions =
-        delivery
-            .context()
-            .call(() -> delivery.metadata().call(() -> decider.decide(delivery.input(), state)));
+    new StateGuard(initial, initial).around(() -> replaySteps(decider));
+    var guard = new StateGuard(initial, state);
+    Supplier<List<Action>> decision =
+        () -> guard.around(() -> decider.decide(delivery.input(), state));
+    List<Action> actions = delivery.context().call(() -> delivery.metadata().call(decision::get));
     var step =
         new ProcessStep(
             definition.name(),
@@ -148,9 +149,17 @@ final class ProcessInstance<S, E> {
     checkLimits(step);
     String subject = monitor.<@Nullable String, RuntimeException>run(() -> subjectOf(actions));
     // Evolve before writing, so that an action never reaches the log if evolve() throws for it.
-    delivery.metadata().call(() -> stateAfter(decider, step));
+    delivery.metadata().call(() -> guard.around(() -> stateAfter(decider, step)));
     return write(
         step, delivery, subject == null ? null : history.originOf(subject, delivery.source()));
+  }
+
+  private S replaySteps(Decider<Input<E>, S, Action> decider) {
+    for (RecordedStep recorded : history.stepsFrom(appliedBefore)) {
+      state = recorded.metadata().call(() -> stateAfter(decider, recorded.step()));
+      appliedBefore = recorded.position() + 1;
+    }
+    return state;
   }
 
   private boolean write(ProcessStep step, Delivery<E> delivery, @Nullable SubjectSource origin) {

@@ -4,7 +4,6 @@ import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.EventQuery;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
-import dev.trimaran.events.toolkit.memory.MemoryEventLog;
 import dev.trimaran.events.toolkit.status.WorkerException;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,7 +40,7 @@ enum StartingPoint {
 
   /** A test may advance the clock of a log in memory before it starts its first worker. */
   private static boolean hasPast(EventLog log) {
-    return (log.isDurable() && !(log instanceof MemoryEventLog))
+    return log.isDurable()
         || Stream.of(WorkerLog.Kind.values())
             .flatMap(kind ->
                 WorkerLog.names(log, kind).stream().map(name -> new WorkerLog(log, kind, name)))

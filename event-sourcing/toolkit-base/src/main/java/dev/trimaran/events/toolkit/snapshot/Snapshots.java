@@ -190,7 +190,7 @@ public final class Snapshots {
     Class<?> state = settings.type();
     List<TypeSettings> updated = new ArrayList<>(kinds);
     List<Class<?>> earlier = kinds.stream().<Class<?>>map(TypeSettings::type).toList();
-    HiddenTypes.warnIfHidden("Snapshots.and", state, earlier);
+    HiddenTypes.requireVisible("Snapshots.and", state, earlier);
     // The first matching entry applies to a state, so a replacement keeps its position.
     if (earlier.contains(state)) {
       updated.set(earlier.indexOf(state), settings);

@@ -1,6 +1,5 @@
 package dev.trimaran.events.toolkit.log;
 
-import dev.trimaran.events.toolkit.memory.MemoryEventLog;
 import java.time.Duration;
 
 /** Delegates every call to another log, so that a test can override individual methods. */
@@ -39,7 +38,7 @@ public abstract class ForwardingEventLog implements EventLog {
 
   @Override
   public boolean isDurable() {
-    return log.isDurable() && !(log instanceof MemoryEventLog);
+    return log.isDurable();
   }
 
   @Override

@@ -1,14 +1,12 @@
 package dev.trimaran.events.toolkit.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.events.toolkit.decider.Decider;
-import dev.trimaran.events.toolkit.limits.HiddenTypes;
 import dev.trimaran.events.toolkit.snapshot.SnapshotPolicy;
 import dev.trimaran.events.toolkit.snapshot.Snapshots;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 
 /** An earlier call of a configuration method does not silently hide a later call. */
@@ -30,29 +28,22 @@ class ProcessDefinitionTest {
   }
 
   @Test
-  void appliesTheFirstMatchingClassAndWarnsOfAHiddenSubtype() {
-    List<String> warnings = new ArrayList<>();
-    Logger logger = Logger.getLogger(HiddenTypes.class.getName());
-    logger.setFilter(entry -> !warnings.add(entry.getMessage()));
-    try {
-      var ordered = empty.follows(Payment.class, e -> "payment").follows(Message.class, e -> "any");
-      assertThat(ordered.processOf(new Paid())).isEqualTo("payment");
-      assertThat(ordered.processOf(new Placed())).isEqualTo("any");
-      assertThat(warnings).isEmpty();
+  void appliesTheFirstMatchingClassAndRejectsAHiddenSubtype() {
+    var ordered = empty.follows(Payment.class, e -> "payment").follows(Message.class, e -> "any");
+    assertThat(ordered.processOf(new Paid())).isEqualTo("payment");
+    assertThat(ordered.processOf(new Placed())).isEqualTo("any");
 
-      var hidden =
-          empty
-              .follows(Message.class, e -> "any")
-              .follows(Payment.class, e -> "payment")
-              .commands(Message.class, decider(1))
-              .commands(Paid.class, decider(2));
-      Snapshots.of(Message.class, SnapshotPolicy.EXPLICIT)
-          .and(Paid.class, SnapshotPolicy.EXPLICIT, 2);
-      assertThat(hidden.processOf(new Paid())).isEqualTo("any");
-      assertThat(hidden.deciderOf(new Paid()).initial()).isEqualTo(1);
-      assertThat(warnings).hasSize(3).allMatch(text -> text.contains(Message.class.getName()));
-    } finally {
-      logger.setFilter(null);
+    List<Runnable> hidden =
+        List.of(
+            () -> empty.follows(Message.class, e -> "any").follows(Payment.class, e -> "payment"),
+            () -> empty.commands(Message.class, decider(1)).commands(Paid.class, decider(2)),
+            () ->
+                Snapshots.of(Message.class, SnapshotPolicy.EXPLICIT)
+                    .and(Paid.class, SnapshotPolicy.EXPLICIT, 2));
+    for (Runnable declaration : hidden) {
+      assertThatThrownBy(declaration::run)
+          .isInstanceOf(IllegalArgumentException.class)
+          .hasMessageContaining(Message.class.getName());
     }
   }
 
