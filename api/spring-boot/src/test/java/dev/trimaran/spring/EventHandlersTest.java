@@ -55,6 +55,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.ToLongFunction;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -333,11 +334,14 @@ class EventHandlersTest {
                           current.add(requireNonNull(tracer.currentSpan()).context().spanId()))
                   .on(Paid.class, (e, db) -> db.update("no SQL"));
           try (var running = context.getBean(Projector.class).inline(orders)) {
-            for (Event event : List.of(new Placed("a"), new Paid("a"))) {
-              var written =
-                  (AppendResult.Written) store.append("a", ExpectedRevision.ANY, List.of(event));
-              assertThat(running.await(written.position(), Await.TIMEOUT)).isTrue();
-            }
+            ToLongFunction<Event> append =
+                event ->
+                    ((AppendResult.Written) store.append("a", ExpectedRevision.ANY, List.of(event)))
+                        .position();
+            assertThat(running.await(append.applyAsLong(new Placed("a")), Await.TIMEOUT)).isTrue();
+            assertThatThrownBy(
+                    () -> running.await(append.applyAsLong(new Paid("a")), Await.TIMEOUT))
+                .hasMessageContaining("no SQL");
           }
         });
     List<MutableSpan> batches = tagged(spans, "projection", "orders");

@@ -23,12 +23,11 @@ import org.springframework.context.SmartLifecycle;
  * <p>To run a projection in another mode or with several workers, start it through a {@code
  * Projector} bean, in a {@code @Bean} method that returns the {@code RunningProjection}.
  *
- * <p>Startup fails if the database rejects a schema or if two definitions have the same name. At
- * shutdown, projections, process managers and handlers stop after the web server.
+ * <p>Startup fails if there is no unique projector, if the database rejects a schema, or if two
+ * definitions have the same name. At shutdown, projections, process managers and handlers stop
+ * after the web server.
  */
 public final class RunningProjections implements SmartLifecycle {
-
-  private static final System.Logger LOG = System.getLogger(RunningProjections.class.getName());
 
   private final ObjectProvider<Projector> projectors;
   private final ObjectProvider<Projection> projections;
@@ -64,12 +63,12 @@ public final class RunningProjections implements SmartLifecycle {
     List<Projection> toStart =
         projections.orderedStream().distinct().filter(this::shouldStart).toList();
     if (!toStart.isEmpty() && projectors.getIfUnique() == null) {
-      LOG.log(
-          System.Logger.Level.WARNING,
-          "The projections {0} are not started because there is no unique Projector bean. Define a"
-              + " JsonEvents bean and exactly one DataSource, or mark one DataSource as primary.",
-          toStart.stream().map(Projection::name).toList());
-      toStart = List.of();
+      throw new IllegalStateException(
+          "cannot start the projections "
+              + toStart.stream().map(Projection::name).toList()
+              + ", because there is no unique Projector bean. Define a JsonEvents bean and exactly"
+              + " one DataSource, or mark one DataSource or Projector as @Primary. To choose a projector"
+              + " for each projection, return projector.async(projection) from a @Bean method");
     }
     toStart.forEach(projection -> managed.add(projection.name()));
     runs.start(toStart, Projection::name, projection -> projectors.getObject().async(projection));

@@ -152,15 +152,27 @@ class ReadModelSetupTest {
             .onType("Sold", (e, db) -> {});
     runner
         .withBean("books", Projection.class, () -> earlier)
-        .run(context ->
-            context
-                .getBean(RunningProjections.class)
-                .get("books")
-                .await(list("b1"), Await.TIMEOUT));
+        .run(context -> {
+          long position = list("b1");
+          Await.until(
+              "the checkpoint passes",
+              () -> Projector.list(database).getFirst().position() > position);
+        });
     release(1)
         .run(context -> assertThat(health(context).status()).isEqualTo(HealthCheck.Status.DOWN));
     release(1).withPropertyValues(REBUILD).run(context -> listAndAwait(context, "books", "b2"));
     assertThat(ids("books")).containsExactlyInAnyOrder("b1", "b2");
+  }
+
+  @Test
+  void failsTheStartWithoutAUniqueProjector() {
+    release(1)
+        .withBean("other", DataSource.class, () -> new JdbcDatabase("jdbc:h2:mem:"))
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .rootCause()
+                .hasMessageContaining("cannot start the projections [books]"));
   }
 
   @Test

@@ -55,8 +55,8 @@ public final class ProjectionException extends RuntimeException {
 
   static String describeStop(String projection, Quarantined entry) {
     return """
-    projection %1$s has stopped at position %2$s, because later events may depend on the event \
-    that failed (%3$s). Deploy a fix, call projector.retry(projection, "%4$s") or \
+    projection %1$s has stopped at an event, on which later events may depend (position %2$s: \
+    %3$s). Deploy a fix, call projector.retry(projection, "%4$s") or \
     projector.skip(projection, "%4$s"), or run trimaran proj retry %1$s %4$s --db URL (or proj \
     skip). To let other streams continue, declare %5$s\
     """

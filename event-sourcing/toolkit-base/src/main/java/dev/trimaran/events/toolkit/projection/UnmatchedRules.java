@@ -2,6 +2,8 @@ package dev.trimaran.events.toolkit.projection;
 
 import dev.trimaran.events.toolkit.log.EventQuery;
 import dev.trimaran.events.toolkit.log.Read;
+import dev.trimaran.events.toolkit.serialization.CurrentForms;
+import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -51,6 +53,9 @@ final class UnmatchedRules {
         .read(Read.matching(EventQuery.ALL).backwards().atMost(RECENT_EVENTS))
         .events()
         .forEach(event -> types.add(event.type()));
+    if (context.events() instanceof JsonEvents json) {
+      types.addAll(new CurrentForms(json).types());
+    }
     return types;
   }
 

@@ -116,4 +116,9 @@ public final class CurrentForms {
   private JsonNode reparse(Object value) {
     return ExactTree.parse(mapper, mapper.writeValueAsBytes(value));
   }
+
+  /** Returns the type names of the registered classes. */
+  public List<String> types() {
+    return List.copyOf(events.types().names());
+  }
 }

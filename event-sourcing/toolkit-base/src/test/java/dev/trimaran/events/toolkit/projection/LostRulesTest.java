@@ -90,6 +90,14 @@ class LostRulesTest {
   }
 
   @Test
+  void findsAMisspelledClassNameInAnEmptyLog() {
+    Projector application = Projector.of(bank.log, Bank.EVENTS, database);
+    assertThatThrownBy(() -> application.async(withRule("-- on Deposted")))
+        .hasMessageContaining("write '-- on Deposited'");
+    assertThat(application.unmatchedTypes(withRule("-- on Deposited"))).isEmpty();
+  }
+
+  @Test
   void onlyReportsATypeWhoseFirstEventMayStillCome() {
     bank.deposit("ann", 5);
     assertThat(withoutClasses.unmatchedTypes(withRule("-- on Deposited, Refunded, Opener")))
