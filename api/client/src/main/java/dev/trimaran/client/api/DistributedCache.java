@@ -86,10 +86,10 @@ public interface DistributedCache<K, V> extends KeyValueCache<K, V> {
 
   /**
    * Atomically replaces the value of a key with the result of a function, and returns the new
-   * value, which has no TTL. An empty optional stands for a missing key. The function is called
-   * again if the value changes concurrently, until the client's timeout. Other servers need at
-   * least Valkey 9 or Redis 8.4. Unknown JSON properties are kept, as in {@link
-   * DistributedMap#compute}.
+   * value. An existing entry keeps its expiry time, and a new entry has none. An empty optional
+   * stands for a missing key. The function is called again if the value changes concurrently, until
+   * the client's timeout. Other servers need at least Valkey 9 or Redis 8.4. Unknown JSON
+   * properties are kept, as in {@link DistributedMap#compute}.
    */
   @Override
   Optional<V> compute(K key, UnaryOperator<Optional<V>> change);

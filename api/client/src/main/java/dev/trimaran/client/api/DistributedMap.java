@@ -74,8 +74,11 @@ public interface DistributedMap<K, V> extends Iterable<Map.Entry<K, V>> {
    * Sets an entry that disappears when the registration or the client is closed, or the session is
    * lost. After each loss, the client creates the entry again until the registration is closed,
    * unless another writer has taken the key. Registering the key again replaces the value and
-   * closes the earlier registration. Overwriting the key in any other way makes it an ordinary
-   * entry.
+   * closes the earlier registration.
+   *
+   * <p>An update, such as {@link #compute} or {@link #replace}, keeps the entry registered. After a
+   * loss, the entry has the last value that this client wrote. {@link #put} replaces the registered
+   * entry with an ordinary one.
    */
   Registration register(K key, V value);
 

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class TypedCache<K, V> implements DistributedCache<K, V> {
   private static final Duration MAX_TTL = ChronoUnit.MILLENNIA.getDuration().multipliedBy(1000);
   private static final List<?> NONE = List.of();
+  private static final List<?> KEEP_TTL = List.of("KEEPTTL");
 
   private final Caches caches;
   private final Entries entries;
@@ -246,7 +247,8 @@ final class TypedCache<K, V> implements DistributedCache<K, V> {
       byte[] encoded =
           next.map(value -> Codecs.forUpdate(values, isValue(old) ? old : null, value))
               .orElse(null);
-      if (replace(encoded == null ? key : newKey(typedKey), old, encoded, expiry)) {
+      List<?> nextExpiry = expiry.isEmpty() && isValue(old) ? KEEP_TTL : expiry;
+      if (replace(encoded == null ? key : newKey(typedKey), old, encoded, nextExpiry)) {
         return next;
       }
       if (deadline - System.nanoTime() <= 0) {

@@ -47,6 +47,13 @@ public final class Requests {
         .build();
   }
 
+  /** Changes the value of an existing key, which stays attached to its lease. */
+  public static RequestOp putKeepingLease(ByteString key, ByteString value) {
+    return RequestOp.newBuilder()
+        .setRequestPut(PutRequest.newBuilder().setKey(key).setValue(value).setIgnoreLease(true))
+        .build();
+  }
+
   public static RequestOp get(ByteString key) {
     return RequestOp.newBuilder().setRequestRange(RangeRequest.newBuilder().setKey(key)).build();
   }

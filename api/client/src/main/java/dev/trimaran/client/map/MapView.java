@@ -214,7 +214,8 @@ final class MapView<K, V> extends AbstractMap<K, V> implements ConcurrentMap<K, 
 
     @Override
     public V setValue(V value) {
-      map.put(getKey(), value);
+      requireNonNull(value, "value");
+      map.compute(getKey(), (_, _) -> value);
       return super.setValue(value);
     }
   }

@@ -9,6 +9,7 @@ import dev.trimaran.client.kv.Requests;
 import dev.trimaran.client.kv.Store;
 import dev.trimaran.client.session.SessionLease;
 import dev.trimaran.client.session.Worker;
+import dev.trimaran.raft.client.etcd.PutRequest;
 import dev.trimaran.raft.client.etcd.RequestOp;
 import dev.trimaran.raft.client.mvcc.KeyValue;
 import java.util.HashSet;
@@ -28,7 +29,6 @@ final class SessionEntry implements Registration {
   private final Maps maps;
   private final Writer writer;
   private final ByteString key;
-  private final ByteString value;
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
 
@@ -39,6 +39,9 @@ final class SessionEntry implements Registration {
   private volatile SessionLease lease;
 
   private boolean isClosed;
+
+  /** The value to restore: the registered value, or this client's latest update. */
+  private volatile ByteString value;
 
   private SessionEntry(Maps maps, Writer writer, ByteString key, ByteString value) {
     this.maps = maps;
@@ -81,6 +84,13 @@ final class SessionEntry implements Registration {
 
   private RequestOp putting() {
     return Requests.put(key, value, lease.id());
+  }
+
+  /** Records the value of a successful write that has left the key attached to a lease. */
+  void written(PutRequest put) {
+    if (put.getIgnoreLease() || put.getLease() != 0) {
+      value = put.getValue();
+    }
   }
 
   private synchronized boolean moveTo(SessionLease next) {

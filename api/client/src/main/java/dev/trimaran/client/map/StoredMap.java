@@ -70,10 +70,14 @@ final class StoredMap<K, V> implements DistributedMap<K, V> {
 
   private RequestOp updating(K key, Optional<KeyValue> current, V value) {
     byte[] stored = current.map(entry -> entry.getValue().toByteArray()).orElse(null);
-    return Requests.put(
-        layout.encodeNewKey(key),
-        ByteString.copyFrom(Codecs.forUpdate(layout.values(), stored, value)),
-        0);
+    ByteString name = layout.encodeNewKey(key);
+    ByteString bytes = ByteString.copyFrom(Codecs.forUpdate(layout.values(), stored, value));
+    if (current.isPresent() && current.get().getLease() != 0) {
+      return Requests.putKeepingLease(name, bytes);
+    }
+    // A registered entry is absent between the loss of the session and its restoration.
+    boolean isRegistered = current.isEmpty() && maps.registrations.containsKey(name);
+    return Requests.put(name, bytes, isRegistered ? maps.session.lease().id() : 0);
   }
 
   @Override

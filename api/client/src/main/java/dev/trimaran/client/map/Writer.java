@@ -90,7 +90,14 @@ record Writer(Maps maps, List<LockHandle> fences) {
     for (int conflicts = 1; ; conflicts++) {
       Optional<KeyValue> current = read(key);
       Step<R> step = decide.apply(current);
-      if (step.write().isEmpty() || swap(key, current, step.write().get())) {
+      if (step.write().isEmpty()) {
+        return step.result();
+      }
+      if (swap(key, current, step.write().get())) {
+        SessionEntry registration = maps.registrations.get(key);
+        if (registration != null) {
+          registration.written(step.write().get().getRequestPut());
+        }
         return step.result();
       }
       if (System.nanoTime() - start > maps.store.timeout().toNanos()) {

@@ -67,6 +67,7 @@ public final class Cache<K, V> implements KeyValueCache<K, V>, AutoCloseable {
   private static final byte[] DEL = ascii("DEL");
   private static final byte[] PX = ascii("PX");
   private static final byte[] NX = ascii("NX");
+  private static final byte[] KEEPTTL = ascii("KEEPTTL");
 
   private static final Clock SYSTEM_CLOCK =
       new Clock() {
@@ -316,8 +317,14 @@ public final class Cache<K, V> implements KeyValueCache<K, V>, AutoCloseable {
     return !ReplyReader.isNull(execute(set(key, value, Optional.of(ttl), true)));
   }
 
-  private Arguments set(K key, V value, Optional<Duration> ttl, boolean ifAbsent) {
+  private byte[] writable(K key) {
     byte[] name = keys.encode(key);
+    RunningCompute.checkWrite(node, database, name);
+    return name;
+  }
+
+  private Arguments set(K key, V value, Optional<Duration> ttl, boolean ifAbsent) {
+    byte[] name = writable(key);
     byte[] bytes = values.encode(value);
     if (ttl.isEmpty()) {
       return ifAbsent ? Arguments.of(SET, name, bytes, NX) : Arguments.of(SET, name, bytes);
@@ -332,7 +339,10 @@ public final class Cache<K, V> implements KeyValueCache<K, V>, AutoCloseable {
    * Atomically replaces the value of a key with the result of a function, and returns the new
    * value. The function receives an empty optional if the key does not exist, and can return an
    * empty optional to remove the key. The function is called again if another thread or client
-   * modifies the key concurrently. The new value has no TTL.
+   * modifies the key concurrently. An existing entry keeps its expiry time, and a new entry has
+   * none.
+   *
+   * @throws IllegalStateException if the function itself writes to the key
    */
   @Override
   public Optional<V> compute(K key, UnaryOperator<Optional<V>> change) {
@@ -349,14 +359,19 @@ public final class Cache<K, V> implements KeyValueCache<K, V>, AutoCloseable {
   }
 
   private Optional<V> compute(K key, Optional<Duration> ttl, UnaryOperator<Optional<V>> change) {
-    byte[] name = keys.encode(key);
+    byte[] name = writable(key);
+    var call = new RunningCompute(node, database, name);
+    Function<V, Arguments> store =
+        value ->
+            ttl.isPresent()
+                ? set(key, value, ttl, false)
+                : Arguments.of(SET, name, values.encode(value), KEEPTTL);
     try (Inside client = openClient()) {
       while (true) {
         Arguments watch = Arguments.of(ascii("WATCH"), name);
-        Optional<V> next =
-            change.apply(value(Futures.join(client.ask(watch, Arguments.of(GET, name)))));
-        Arguments write =
-            next.map(value -> set(key, value, ttl, false)).orElseGet(() -> Arguments.of(DEL, name));
+        Optional<V> old = value(Futures.join(client.ask(watch, Arguments.of(GET, name))));
+        Optional<V> next = call.run(() -> change.apply(old));
+        Arguments write = next.map(store).orElseGet(() -> Arguments.of(DEL, name));
         byte[] execReply =
             Futures.join(
                 client.ask(Arguments.of(ascii("MULTI")), write, Arguments.of(ascii("EXEC"))));
@@ -370,7 +385,7 @@ public final class Cache<K, V> implements KeyValueCache<K, V>, AutoCloseable {
   /** Removes a key. Returns whether the key existed. */
   @Override
   public boolean remove(K key) {
-    return ReplyReader.integer(execute(DEL, keys.encode(key))) == 1;
+    return ReplyReader.integer(execute(DEL, writable(key))) == 1;
   }
 
   /** Returns whether a key exists, regardless of the type of its value. */
@@ -384,8 +399,7 @@ public final class Cache<K, V> implements KeyValueCache<K, V>, AutoCloseable {
   /** Sets the TTL of a key. Returns whether the key exists. */
   @Override
   public boolean expire(K key, Duration ttl) {
-    return ReplyReader.integer(execute(ascii("PEXPIRE"), keys.encode(key), TtlArgument.ms(ttl)))
-        == 1;
+    return ReplyReader.integer(execute(ascii("PEXPIRE"), writable(key), TtlArgument.ms(ttl))) == 1;
   }
 
   /**
@@ -442,7 +456,7 @@ public final class Cache<K, V> implements KeyValueCache<K, V>, AutoCloseable {
     }
     List<byte[]> arguments = new ArrayList<>(List.of(ascii("MSET")));
     all.forEach((key, value) -> {
-      arguments.add(keys.encode(key));
+      arguments.add(writable(key));
       arguments.add(values.encode(value));
     });
     ReplyReader.simple(execute(arguments.toArray(byte[][]::new)));

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.trimaran.cache.node.model.CacheStats;
 import dev.trimaran.testsupport.Await;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -93,6 +95,42 @@ final class CacheDatabasesTest {
       assertThat(stats.keys()).isEqualTo(1);
       assertThat(stats.maxBytes()).isEqualTo(1 << 20);
       assertThat(stats.usedBytes()).isPositive();
+    }
+  }
+
+  @Test
+  void computeKeepsTheExpiryTimeUnlessItSetsOne() throws IOException {
+    try (Cache<String, String> cache = Cache.start(settings)) {
+      cache.compute("k", _ -> Optional.of("1"));
+      assertThat(cache.timeToLive("k")).isEmpty();
+      cache.compute("k", Duration.ofHours(1), _ -> Optional.of("2"));
+      cache.compute("k", _ -> Optional.of("3"));
+      assertThat(cache.timeToLive("k")).isPresent();
+    }
+  }
+
+  @Test
+  void computeRejectsOnlyAWriteToItsOwnKey() throws IOException {
+    try (Cache<String, String> cache = Cache.start(settings)) {
+      Cache<String, String> other = cache.database(1, Codec.strings(), Codec.strings());
+      cache.compute(
+          "k",
+          _ -> {
+            other.put("k", "1");
+            cache.put("other", "1");
+            List<Runnable> writes =
+                List.of(
+                    () -> cache.put("k", "1"),
+                    () -> cache.putAll(Map.of("k", "1")),
+                    () -> cache.expire("k", Duration.ofHours(1)),
+                    () -> cache.remove("k"),
+                    () -> cache.compute("other", _ -> cache.compute("k", old -> old)));
+            writes.forEach(write ->
+                assertThatThrownBy(write::run).hasMessageContaining("inside the function"));
+            return cache.get("k").or(() -> Optional.of("2"));
+          });
+      assertThat(cache.get("k")).contains("2");
+      assertThat(cache.remove("k")).isTrue();
     }
   }
 }

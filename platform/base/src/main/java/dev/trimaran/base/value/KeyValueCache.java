@@ -52,7 +52,8 @@ public interface KeyValueCache<K, V> {
 
   /**
    * Atomically replaces the value of a key with the result of a function, which may be called more
-   * than once. An empty optional stands for a missing key. The new value has no TTL.
+   * than once. An empty optional stands for a missing key. An existing entry keeps its expiry time,
+   * and a new entry has none.
    */
   Optional<V> compute(K key, UnaryOperator<Optional<V>> change);
 

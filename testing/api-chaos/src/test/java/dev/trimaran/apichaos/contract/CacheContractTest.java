@@ -149,6 +149,20 @@ class CacheContractTest {
 
   @ParameterizedTest
   @EnumSource
+  void computeKeepsTheExpiryTimeUnlessItSetsOne(Backend backend) {
+    try (Trimaran client = backend.connect()) {
+      var cache = client.cache(name, String.class, String.class);
+      cache.compute("k", _ -> Optional.of("1"));
+      assertThat(cache.timeToLive("k")).isEmpty();
+      cache.compute("k", HOUR, _ -> Optional.of("2"));
+      cache.compute("k", _ -> Optional.of("3"));
+      assertThat(cache.get("k")).contains("3");
+      assertThat(cache.timeToLive("k")).isPresent();
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
   void invalidatesTheNearCacheOfAnotherClient(Backend backend) {
     try (Trimaran reader = backend.connect();
         Trimaran writer = backend.connect()) {

@@ -201,6 +201,27 @@ class MapContractTest {
 
   @ParameterizedTest
   @EnumSource
+  void anUpdatedRegistrationStillEndsWithItsClient(Backend backend) {
+    try (Trimaran observer = backend.connect()) {
+      try (Trimaran client = backend.connect()) {
+        var map = map(client);
+        map.register("k", "1");
+        map.replace("k", "1", "2");
+        map.asMap().replace("k", "3");
+        map.asMap().entrySet().forEach(entry -> entry.setValue("4"));
+        map(observer).asMap().merge("k", "5", String::concat);
+        assertThat(map.get("k")).contains("45");
+        map.register("recreated", "1");
+        map.remove("recreated");
+        map.compute("recreated", (_, _) -> "2");
+        map.compute("ordinary", (_, _) -> "1");
+      }
+      Await.asserted(() -> assertThat(map(observer)).containsExactly(Map.entry("ordinary", "1")));
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
   void concurrentIncrementsReturnDistinctNumbers(Backend backend) {
     try (Trimaran one = backend.connect();
         Trimaran two = backend.connect();

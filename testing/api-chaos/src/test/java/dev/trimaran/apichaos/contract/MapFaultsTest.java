@@ -142,7 +142,8 @@ class MapFaultsTest {
   void aLostRegistrationIsReportedAndRestoredUnlessItsKeyIsTaken() {
     var losses = new AtomicInteger();
     map.register("taken", "1").onLost(losses::incrementAndGet);
-    map.register("a", "1").onLost(losses::incrementAndGet);
+    map.register("a", "0").onLost(losses::incrementAndGet);
+    map.replace("a", "0", "1");
     map.put("taken", "2");
     cluster.expireLeases();
     map.register("later", "1");
