@@ -21,6 +21,7 @@ import dev.trimaran.client.events.LazyEventLog;
 import dev.trimaran.client.job.Jobs;
 import dev.trimaran.client.kv.Store;
 import dev.trimaran.client.lock.Locks;
+import dev.trimaran.client.lock.Namespace;
 import dev.trimaran.client.map.Maps;
 import dev.trimaran.client.session.Session;
 import dev.trimaran.client.session.Workers;
@@ -47,15 +48,16 @@ final class ClusterClient implements Trimaran {
   ClusterClient(
       Locator locator,
       LocalMember member,
-      String namespace,
+      Namespace names,
       Duration timeout,
       Duration cacheTimeout,
       Duration sessionTtl) {
+    String namespace = names.prefix();
     this.locator = locator;
     this.store = new Store(() -> locator.locate(Service.KV), timeout, member.store());
     this.session = new Session(store, sessionTtl);
     this.workers = new Workers(timeout);
-    this.locks = new Locks(store, session, workers);
+    this.locks = new Locks(store, session, workers, names);
     this.jobs = new Jobs(store, session, workers, namespace, InstantSource.system());
     this.maps = new Maps(store, session, workers, namespace);
     Function<Service, ServiceConfig> started =

@@ -105,7 +105,10 @@ public interface Trimaran extends AutoCloseable {
     return codec instanceof Codec<T> same ? same : Codec.of(codec::encode, codec::decode);
   }
 
-  /** Returns the lock with a name. As with etcd's clients, the namespace does not apply to it. */
+  /**
+   * Returns the lock with a name, which applies to the whole cluster. Acquiring it fails while
+   * another namespace holds it, unless the name is {@linkplain TrimaranBuilder#sharedLocks shared}.
+   */
   FencedLock lock(String name);
 
   /** Returns the election with a name. It has the same keys as the lock with that name. */

@@ -14,6 +14,7 @@ import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.discovery.Clusters;
 import dev.trimaran.client.discovery.Locator;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.lock.Namespace;
 import dev.trimaran.client.session.Session;
 import dev.trimaran.client.transport.ClientConfigs;
 import java.nio.file.Path;
@@ -48,6 +49,7 @@ public final class TrimaranBuilder {
   private Credentials credentials = Credentials.NONE;
   private LocalMember member = LocalMember.NONE;
   private String namespace = "trimaran/";
+  private List<String> sharedLocks = List.of();
   private Duration timeout = Duration.ofSeconds(10);
   private Optional<Duration> cacheTimeout = Optional.empty();
   private Duration sessionTtl = Duration.ofSeconds(10);
@@ -209,7 +211,8 @@ public final class TrimaranBuilder {
 
   /**
    * Sets the key prefix of maps, counters, jobs and caches. The default is {@code trimaran/}. Locks
-   * and elections use their names as keys, as in etcd, so they are shared by all namespaces.
+   * and elections use their names as keys, without the prefix. A name that another namespace is
+   * using is therefore rejected, unless it is {@linkplain #sharedLocks shared}.
    */
   public TrimaranBuilder namespace(String prefix) {
     require(
@@ -217,6 +220,17 @@ public final class TrimaranBuilder {
         "the namespace is not valid Unicode",
         "choose a prefix such as billing/");
     namespace = prefix;
+    return this;
+  }
+
+  /**
+   * Sets the names of the locks and elections that this client shares with other namespaces. A name
+   * that ends with {@code *} matches every name with that prefix. For any other name, acquiring or
+   * observing fails with the code {@code OTHER_NAMESPACE} while another namespace holds it. The
+   * holders of etcd's clients have no namespace, and need no declaration.
+   */
+  public TrimaranBuilder sharedLocks(String... names) {
+    sharedLocks = List.of(names);
     return this;
   }
 
@@ -300,7 +314,12 @@ public final class TrimaranBuilder {
     Stream.of(Service.values()).forEach(service -> logins.put(service, given(service)));
     var locator = new Locator(fixed, seeds.map(nodes -> config(Service.KV, nodes)), logins);
     return new ClusterClient(
-        locator, member, namespace, timeout, cacheTimeout.orElse(timeout), sessionTtl);
+        locator,
+        member,
+        new Namespace(namespace, sharedLocks),
+        timeout,
+        cacheTimeout.orElse(timeout),
+        sessionTtl);
   }
 
   private ServiceConfig config(Service service, Endpoints endpoints) {

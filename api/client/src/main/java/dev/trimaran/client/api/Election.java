@@ -33,7 +33,8 @@ public interface Election {
 
   /**
    * Campaigns in the background, and runs the task each time that this candidate is elected. When
-   * the task returns or throws, the candidate resigns, and campaigns again a second later.
+   * the task returns or throws, the candidate resigns, and campaigns again a second later. While
+   * another namespace uses the name, the client's {@code health()} reports a problem.
    */
   Candidate campaign(String value, Task task);
 

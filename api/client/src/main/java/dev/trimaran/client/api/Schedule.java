@@ -9,6 +9,9 @@ import java.util.Optional;
  * The planned times of a job. Each planned time starts a period, which lasts until the next. All
  * instances must compute the same times, so a fixed delay such as {@code after.plus(delay)} is not
  * a schedule.
+ *
+ * <p>If instances have different schedules, as during a deployment, the schedule of the last run
+ * applies until its period ends or its instance stops the job.
  */
 @FunctionalInterface
 public interface Schedule {

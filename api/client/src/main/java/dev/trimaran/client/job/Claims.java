@@ -8,6 +8,7 @@ import dev.trimaran.client.kv.Requests;
 import dev.trimaran.client.kv.Store;
 import dev.trimaran.client.session.OwnedKey;
 import dev.trimaran.client.session.Session;
+import dev.trimaran.client.session.SessionLease;
 import dev.trimaran.client.text.Names;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.etcd.RangeResponse;
@@ -18,8 +19,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
-/** The keys of one job: its last claimed period and its lock. This class is thread-safe. */
+/**
+ * The keys of one job: its last claimed period, the end of that period, and its lock. This class is
+ * thread-safe.
+ *
+ * <p>Instances can have different schedules, as during a deployment. No period starts before the
+ * last one has ended, so only one schedule is in force. The end is deleted when its instance stops
+ * the job, so that a schedule that is no longer in use delays nobody.
+ */
 final class Claims {
   /** A claim further ahead than this is not explained by ordinary clock skew. */
   private static final Duration MAX_CLOCK_SKEW = Duration.ofSeconds(10);
@@ -31,7 +41,11 @@ final class Claims {
   private final Session session;
   private final String name;
   private final ByteString periodKey;
+  private final ByteString endKey;
   private final ByteString lockPrefix;
+
+  /** The lease of the latest claim, which retains {@link #endKey}. */
+  private final AtomicReference<@Nullable SessionLease> claimant = new AtomicReference<>();
 
   Claims(Store store, Session session, String namespace, String name) {
     this.store = store;
@@ -39,6 +53,7 @@ final class Claims {
     this.name = name;
     String prefix = namespace + "jobs/" + Names.escape(name);
     this.periodKey = KvClient.bytes(prefix + "/period");
+    this.endKey = KvClient.bytes(prefix + "/end");
     this.lockPrefix = KvClient.bytes(prefix + "/lock/");
   }
 
@@ -54,10 +69,14 @@ final class Claims {
       return new Last(Instant.MIN, 0);
     }
     KeyValue stored = read.getKvs(0);
+    return new Last(time(stored), stored.getModRevision());
+  }
+
+  private static Instant time(KeyValue stored) {
     try {
-      return new Last(Instant.parse(stored.getValue().toStringUtf8()), stored.getModRevision());
+      return Instant.parse(stored.getValue().toStringUtf8());
     } catch (DateTimeException e) {
-      return new Last(Instant.MAX, stored.getModRevision());
+      return Instant.MAX;
     }
   }
 
@@ -81,13 +100,26 @@ final class Claims {
   }
 
   /** Returns the job's lock, or empty if the period is taken or an earlier run holds the lock. */
-  Optional<LockHandle> claim(Last last, Instant period) {
+  Optional<LockHandle> claim(Last last, Instant period, Instant end) {
     if (!period.isAfter(last.period)) {
       return Optional.empty();
     }
-    OwnedKey key = session.lease().newKey(lockPrefix);
+    SessionLease lease = session.lease();
+    // The end is written together with the period, so the claim's comparison covers this read.
+    if (store.get(endKey).getKvsList().stream()
+        .anyMatch(other -> other.getLease() != lease.id() && period.isBefore(time(other)))) {
+      return Optional.empty();
+    }
+    if (!lease.equals(claimant.getAndSet(lease))) {
+      lease.retain(endKey);
+    }
+    OwnedKey key = lease.newKey(lockPrefix, "");
     try {
-      key.create(replace(last, period).addCompare(Requests.isEmpty(lockPrefix)), ByteString.EMPTY);
+      key.create(
+          replace(last, period)
+              .addCompare(Requests.isEmpty(lockPrefix))
+              .addSuccess(Requests.put(endKey, KvClient.bytes(end.toString()), lease.id())),
+          ByteString.EMPTY);
     } catch (RuntimeException | Error e) {
       key.abandon();
       if (e instanceof TrimaranException failure && Store.is(failure, EtcdError.LEASE_NOT_FOUND)) {
@@ -107,12 +139,23 @@ final class Claims {
     boolean wasBlocked = false;
     for (Last last = last(); problem(last, clock.instant()).isPresent(); last = last()) {
       wasBlocked = true;
-      TxnRequest request = replace(last, clock.instant()).build();
+      TxnRequest request =
+          replace(last, clock.instant()).addSuccess(Requests.delete(endKey)).build();
       if (store.writeIdempotent(client -> client.txn(request)).getSucceeded()) {
         break;
       }
     }
     return wasBlocked;
+  }
+
+  /**
+   * Lets other schedules take over. The session's sweep deletes the end of this instance's claim.
+   */
+  void close() {
+    SessionLease lease = claimant.getAndSet(null);
+    if (lease != null) {
+      lease.release(endKey);
+    }
   }
 
   private TxnRequest.Builder replace(Last last, Instant period) {

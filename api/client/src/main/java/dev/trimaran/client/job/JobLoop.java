@@ -51,7 +51,7 @@ final class JobLoop implements Worker.Step {
     if (timetable.hasEnded(period, clock.instant())) {
       return;
     }
-    Optional<LockHandle> claimed = claims.claim(last, period);
+    Optional<LockHandle> claimed = claims.claim(last, period, timetable.next(period));
     worker.recovered();
     if (claimed.isPresent()) {
       try (LockHandle lock = claimed.get()) {

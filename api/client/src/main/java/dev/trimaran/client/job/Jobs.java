@@ -57,6 +57,7 @@ public final class Jobs {
       @Override
       public void close() {
         worker.close();
+        claims.close();
         scheduled.remove(name, claims);
       }
     };

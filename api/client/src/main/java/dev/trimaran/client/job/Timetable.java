@@ -45,7 +45,10 @@ final class Timetable {
     planned = next(now);
   }
 
-  private Instant next(Instant after) {
+  /**
+   * Returns the first planned time after the given time, or {@link Instant#MAX} if there is none.
+   */
+  Instant next(Instant after) {
     Instant next = schedule.next(after).orElse(Instant.MAX);
     if (!next.isAfter(after)) {
       throw TrimaranException.usage(

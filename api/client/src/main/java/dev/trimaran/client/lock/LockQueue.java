@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** The contenders for one name. This class is thread-safe. */
 final class LockQueue {
@@ -42,6 +43,11 @@ final class LockQueue {
   static final class Shared {
     final PerKey<Semaphore> waiters = new PerKey<>(() -> new Semaphore(MAX_WAITERS, true));
     final Map<ByteString, List<ByteString>> largeDirectories = new ConcurrentHashMap<>();
+    final Namespace namespace;
+
+    Shared(Namespace namespace) {
+      this.namespace = namespace;
+    }
   }
 
   final String name;
@@ -85,7 +91,7 @@ final class LockQueue {
 
   private Optional<LockHandle> queue(ByteString value, Deadline deadline, Runnable onQueued) {
     for (boolean isFirst = true; ; isFirst = false) {
-      OwnedKey key = session.lease().newKey(prefix);
+      OwnedKey key = session.lease().newKey(prefix, shared.namespace.suffix());
       try {
         if (contend(key, value, deadline, onQueued) && key.isHeld()) {
           key.markFirst();
@@ -124,9 +130,14 @@ final class LockQueue {
                   .addAllCompare(contenders.areAbsent())
                   .addAllFailure(contenders.readNewest()),
               value);
-      if (key.token() > 0
-          || contenders.newestIn(reply).filter(view -> !view.contenders().isEmpty()).isPresent()) {
-        return key.token() > 0;
+      if (key.token() > 0) {
+        return true;
+      }
+      Optional<View> taken =
+          contenders.newestIn(reply).filter(view -> !view.contenders().isEmpty());
+      if (taken.isPresent()) {
+        checkNamespace(taken.get());
+        return false;
       }
     }
     TxnResponse reply =
@@ -135,12 +146,13 @@ final class LockQueue {
                 .addCompare(Requests.createdAt(key.bytes(), 0))
                 .addAllSuccess(contenders.readNewest()),
             value);
-    onQueued.run();
     View ahead =
         Optional.of(reply)
             .filter(TxnResponse::getSucceeded)
             .flatMap(contenders::newestIn)
             .orElseGet(() -> readAhead(key));
+    checkNamespace(ahead);
+    onQueued.run();
     // Only once, because unrelated deletions under the prefix end that wait too.
     boolean mayFollowQueue = true;
     while (!ahead.contenders().isEmpty()) {
@@ -167,8 +179,21 @@ final class LockQueue {
         return true;
       }
       ahead = readAhead(key);
+      checkNamespace(ahead);
     }
     return true;
+  }
+
+  /** Reads the head of the queue only if a contender ahead may belong to another namespace. */
+  private void checkNamespace(View ahead) {
+    Namespace namespace = shared.namespace;
+    if (!ahead.contenders().stream().allMatch(namespace::owns) && !namespace.shares(name)) {
+      View head = contenders().read(RangeRequest.SortOrder.ASCEND, 0, 1);
+      namespace.check(
+          name,
+          Stream.concat(head.contenders().stream(), ahead.contenders().reversed().stream())
+              .toList());
+    }
   }
 
   /**
@@ -193,6 +218,7 @@ final class LockQueue {
       if (keys.contenders().isEmpty()) {
         return keys;
       }
+      shared.namespace.check(name, List.of(keys.contenders().getFirst()));
       var request =
           RangeRequest.newBuilder()
               .setKey(keys.contenders().getFirst().getKey())

@@ -13,13 +13,14 @@ public final class Locks {
   private final Store store;
   private final Session session;
   private final Workers workers;
-  private final LockQueue.Shared shared = new LockQueue.Shared();
+  private final LockQueue.Shared shared;
   private final Map<ThreadLock.Owner, ThreadLock.Hold> holds = new ConcurrentHashMap<>();
 
-  public Locks(Store store, Session session, Workers workers) {
+  public Locks(Store store, Session session, Workers workers, Namespace namespace) {
     this.store = store;
     this.session = session;
     this.workers = workers;
+    this.shared = new LockQueue.Shared(namespace);
   }
 
   public FencedLock lock(String name) {

@@ -8,6 +8,9 @@
  *
  * <p>A waiter reads the queue again when its predecessor disappears, because the predecessor may
  * have been a waiter that timed out. The same read confirms that the waiter's own key still exists.
+ *
+ * <p>Each key ends with the {@link dev.trimaran.client.lock.Namespace} of its client, which the
+ * diagram omits.
  */
 @NullMarked
 package dev.trimaran.client.lock;

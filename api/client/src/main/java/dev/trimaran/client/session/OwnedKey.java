@@ -49,10 +49,10 @@ public final class OwnedKey implements LockHandle {
   /** Whether no key is ahead of this one in its queue. That cannot change back. */
   private volatile boolean isFirst;
 
-  OwnedKey(Store store, SessionLease lease, ByteString prefix, long number) {
+  OwnedKey(Store store, SessionLease lease, ByteString prefix, long number, String suffix) {
     this.store = store;
     this.lease = lease;
-    this.key = prefix.concat(KvClient.bytes(lease + "-" + number));
+    this.key = prefix.concat(KvClient.bytes(lease + "-" + number + suffix));
     this.number = number;
   }
 

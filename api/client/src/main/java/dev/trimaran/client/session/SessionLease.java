@@ -72,9 +72,9 @@ public final class SessionLease {
   /**
    * Reserves an unused key under a prefix. The caller writes the key, and must close the result.
    */
-  public OwnedKey newKey(ByteString prefix) {
+  public OwnedKey newKey(ByteString prefix, String suffix) {
     long number = Objects.requireNonNullElseGet(reusable.pollFirst(), sequence::incrementAndGet);
-    var key = new OwnedKey(store, this, prefix, number);
+    var key = new OwnedKey(store, this, prefix, number, suffix);
     owned.put(key.bytes(), key);
     if (!isValid()) {
       key.lose();

@@ -16,4 +16,9 @@ public final class Names {
     }
     return name.replace("%", "%25").replace("/", "%2F");
   }
+
+  /** Reverses {@link #escape}. */
+  public static String unescape(String segment) {
+    return segment.replace("%2F", "/").replace("%25", "%");
+  }
 }

@@ -133,4 +133,66 @@ class ElectionAndJobTest extends LockFixture {
     assertThat(client.health().problems()).isEmpty();
     assertThat(job.reset()).isFalse();
   }
+
+  @ParameterizedTest
+  @EnumSource(Backend.class)
+  void rejectsAnotherNamespaceUnlessItSharesTheName(Backend backend) {
+    client(backend).election(name).campaign("a", this::runUntilInterrupted);
+    Await.until("a leads", () -> running.size() == 1);
+    assertThat(keys().getFirst().getValue().toStringUtf8()).isEqualTo("a");
+
+    Trimaran shop = client(backend, "shop/", "other");
+    assertFails("OTHER_NAMESPACE", () -> shop.lock(name).tryAcquire());
+    assertFails("OTHER_NAMESPACE", () -> shop.lock(name).acquire(WAIT));
+    assertFails("OTHER_NAMESPACE", () -> shop.election(name).leader());
+    try (var _ = shop.election(name).campaign("b", this::runUntilInterrupted)) {
+      Await.asserted(() ->
+          assertThat(shop.health().problems())
+              .singleElement()
+              .asString()
+              .contains("'trimaran/'", "'shop/'"));
+    }
+
+    Trimaran sharing = client(backend, "", "name*");
+    assertThat(sharing.election(name).leader()).contains("a");
+    assertThat(sharing.lock(name).tryAcquire()).isEmpty();
+    awaitKeys(1);
+    sharing.election(name).campaign("c", this::runUntilInterrupted);
+    awaitKeys(2);
+    assertThat(client(backend).lock(name).tryAcquire(Duration.ofMillis(20))).isEmpty();
+  }
+
+  @Test
+  void aHolderWithoutANamespaceExcludesEveryNamespace() {
+    Trimaran shop = client(Backend.TRIMARAN, "shop/");
+    raw().put(name + "/7a-1", "old").join();
+    assertThat(shop.election(name).leader()).contains("old");
+    assertThat(shop.lock(name).tryAcquire()).isEmpty();
+    var candidate = shop.election(name).campaign("new", this::runUntilInterrupted);
+    awaitKeys(2);
+    assertFails("OTHER_NAMESPACE", () -> client().lock(name).acquire(WAIT));
+    assertThat(candidate.isLeader()).isFalse();
+    delete(name + "/7a-1");
+    Await.until("the candidate leads", candidate::isLeader);
+  }
+
+  @Test
+  void anotherScheduleWaitsUntilTheLastRunsInstanceStopsTheJob() {
+    Trimaran old = client();
+    var first = new AtomicReference<>(Instant.MIN);
+    Schedule daily =
+        after -> {
+          first.compareAndSet(Instant.MIN, after.plus(PERIOD));
+          return Optional.of(
+              after.isBefore(first.get()) ? first.get() : first.get().plus(Duration.ofDays(1)));
+        };
+    Job job = old.schedule(name, daily, (period, lock) -> started.add(period));
+    Await.until("the old schedule runs", () -> started.size() == 1);
+    var fourth = Backend.cluster().onRequest("Range").key(periodKey).skip(3).reject();
+    client().schedule(name, PERIOD, (period, lock) -> started.add(period));
+    Await.until("three periods have passed", fourth::hasFired);
+    assertThat(started).hasSize(1);
+    job.close();
+    Await.until("the new schedule runs", () -> started.size() > 1);
+  }
 }

@@ -38,10 +38,16 @@ abstract class LockFixture {
    * Returns a client whose session TTL exceeds every wait, so an expiry cannot make a test pass.
    */
   Trimaran client(Backend servers) {
+    return client(servers, "trimaran/");
+  }
+
+  Trimaran client(Backend servers, String namespace, String... sharedLocks) {
     backend = servers;
     return closing(
         Trimaran.builder()
             .etcd(servers.etcdEndpoint())
+            .namespace(namespace)
+            .sharedLocks(sharedLocks)
             .timeout(Backend.TIMEOUT)
             .sessionTtl(Duration.ofMinutes(5))
             .build());
