@@ -20,6 +20,11 @@
   <dependencies>
     <dependency>
       <groupId>dev.trimaran</groupId>
+      <artifactId>trimaran-base</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimaran</groupId>
       <artifactId>trimaran-event-sourcing-toolkit</artifactId>
       <version>${project.version}</version>
       <optional>true</optional>

@@ -12,9 +12,9 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
 /**
- * Fails application startup if a {@code trimaran.*} property is set but the library that implements
- * it is not on the class path. Without this check, an application could silently run with a
- * different cache than the one it configured.
+ * Fails application startup if a {@code trimaran.*} property is unknown, or if the library that
+ * implements it is not on the class path. Without this check, an application could silently run
+ * with a different cache than the one it configured.
  */
 @AutoConfiguration
 class MissingLibraryAutoConfiguration {
@@ -70,6 +70,7 @@ class MissingLibraryAutoConfiguration {
   @Bean
   static BeanFactoryPostProcessor trimaranLibraryCheck(Environment environment) {
     return factory -> {
+      UnknownProperties.reject(environment);
       Map<String, String> properties =
           Binder.get(environment)
               .bind("trimaran", Bindable.mapOf(String.class, String.class))

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.trimaran.base.value.Codec;
 import dev.trimaran.base.value.KeyValueCache;
 import dev.trimaran.testcluster.TrimaranCluster;
@@ -12,7 +11,6 @@ import dev.trimaran.testsupport.Await;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -149,18 +147,8 @@ class CacheBehaviorTest {
   }
 
   @Test
-  void inheritsTheTtlFromCaffeineAndRedisSettings(CapturedOutput output) {
-    var caffeine =
-        cluster.withPropertyValues("spring.cache.caffeine.spec=maximumSize=5, expireAfterWrite=2d");
-    assertExpiresIn(2, caffeine);
-    assertThat(output)
-        .contains("does not apply these settings: maximumSize=5 in spring.cache.caffeine.spec.");
-    assertExpiresIn(3, caffeine.withPropertyValues("trimaran.cache.time-to-live=3d"));
-    assertExpiresIn(4, boxes(false).withPropertyValues("spring.cache.redis.time-to-live=4d"));
-    assertExpiresIn(
-        5,
-        cluster.withBean(
-            Caffeine.class, () -> Caffeine.newBuilder().expireAfterWrite(Duration.ofDays(5))));
+  void appliesSettingsWhoseCacheNameIsSpelledDifferently() {
+    assertExpiresIn(2, cluster.withPropertyValues("trimaran.cache.caches.Box-es.time-to-live=2d"));
   }
 
   static class UpperCase implements Codec<Object> {

@@ -23,7 +23,7 @@ import org.springframework.scheduling.config.TaskManagementConfigUtils;
 class IgnoredJobsTest {
   static class Reports {
     @OncePerCluster("report")
-    @Scheduled(cron = Scheduled.CRON_DISABLED)
+    @Scheduled(cron = "${report.cron:0 0 0 29 2 *}")
     void report() {}
   }
 
@@ -113,5 +113,14 @@ class IgnoredJobsTest {
         .withBean(Factory.class)
         .withBean(EarlyUser.class)
         .run(context -> assertThat(context).getFailure().hasStackTraceContaining("has no cluster"));
+  }
+
+  @Test
+  void aDisabledJobNeedsNoCluster(CapturedOutput output) {
+    Applications.runner()
+        .withBean(Reports.class)
+        .withPropertyValues("report.cron=-")
+        .run(context -> assertThat(context).hasNotFailed());
+    assertThat(output).doesNotContain("@OncePerCluster");
   }
 }

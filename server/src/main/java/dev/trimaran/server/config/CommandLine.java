@@ -1,5 +1,6 @@
 package dev.trimaran.server.config;
 
+import dev.trimaran.base.NearestWord;
 import dev.trimaran.base.file.HeapFlags;
 import java.util.ArrayList;
 import java.util.EnumMap;

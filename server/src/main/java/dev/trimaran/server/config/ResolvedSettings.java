@@ -1,5 +1,6 @@
 package dev.trimaran.server.config;
 
+import dev.trimaran.base.NearestWord;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;

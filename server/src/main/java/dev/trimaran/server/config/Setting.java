@@ -1,5 +1,6 @@
 package dev.trimaran.server.config;
 
+import dev.trimaran.base.NearestWord;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -13,11 +13,13 @@ import org.springframework.util.unit.DataSize;
  *
  * @param maxSize Maximum memory for all local caches combined. Defaults to a quarter of the maximum
  *     heap size.
- * @param timeToLive Time to live for entries of caches that do not set their own. Defaults to the
- *     expiry configured for Caffeine or Redis, if any.
+ * @param timeToLive Time to live for entries of caches that do not set their own. By default,
+ *     entries do not expire.
  * @param caches Settings for individual caches, by cache name.
  * @param distributed Whether the caches are stored in the cluster. Defaults to true if the
  *     trimaran.cluster properties name a cluster with a cache.
+ * @param replaceProvider Whether to replace a cache provider that the application has set up, such
+ *     as Redis or JCache. The provider's settings do not apply.
  * @param transactionAware Whether puts and evictions inside a transaction wait for its commit.
  * @param failOnUncacheable Whether a key or value that cannot be cached fails the call, instead of
  *     causing a warning. Intended for tests.
@@ -30,6 +32,7 @@ record CacheProperties(
     @Nullable Duration timeToLive,
     @DefaultValue Map<String, One> caches,
     @Nullable Boolean distributed,
+    @DefaultValue("false") boolean replaceProvider,
     @DefaultValue("false") boolean transactionAware,
     @DefaultValue("false") boolean failOnUncacheable,
     @DefaultValue("true") boolean jsonCopy) {
@@ -61,7 +64,7 @@ record CacheProperties(
     caches.forEach((name, one) -> checkTtl("caches." + name + ".time-to-live", one.timeToLive()));
   }
 
-  private static void checkTtl(String property, @Nullable Duration ttl) {
+  static void checkTtl(String property, @Nullable Duration ttl) {
     if (ttl != null && !ttl.isPositive()) {
       throw invalid(
           property,

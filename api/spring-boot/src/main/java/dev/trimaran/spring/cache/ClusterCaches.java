@@ -25,7 +25,6 @@ final class ClusterCaches implements CacheManager, SmartInitializingSingleton, D
   private record Opened(ClusterCache cache, ClusterValues values) {}
 
   private final Trimaran trimaran;
-  private final CacheProperties properties;
   private final ConfigurableListableBeanFactory beans;
   private final CachePolicy policy;
   private final CacheTypes types;
@@ -34,20 +33,9 @@ final class ClusterCaches implements CacheManager, SmartInitializingSingleton, D
   ClusterCaches(Trimaran trimaran, CachePolicy policy, ConfigurableListableBeanFactory beans) {
     this.trimaran = trimaran;
     this.policy = policy;
-    properties = policy.properties();
     this.beans = beans;
     types = policy.types();
-    properties
-        .caches()
-        .forEach((name, settings) -> {
-          if (settings.type() != null) {
-            types.declare(
-                name,
-                ResolvableType.forClass(settings.type()),
-                "trimaran.cache.caches." + name + ".type");
-          }
-          getCache(name);
-        });
+    policy.properties().caches().keySet().forEach(this::getCache);
     // Spring Boot registers meters only for the caches that exist when this bean is created.
     types.visit((name, declared) -> getCache(name));
   }
@@ -76,7 +64,13 @@ final class ClusterCaches implements CacheManager, SmartInitializingSingleton, D
   }
 
   private Opened open(String name) {
-    CacheProperties.One settings = properties.caches().get(name);
+    CacheProperties.One settings = policy.settings(name);
+    if (settings != null && settings.type() != null) {
+      types.declare(
+          name,
+          ResolvableType.forClass(settings.type()),
+          "trimaran.cache.caches." + name + ".type");
+    }
     var values = new ClusterValues(name, policy, beans);
     CacheOptions options = settings == null ? CacheOptions.defaults() : options(name, settings);
     Codec<String> keys = Codec.of(key -> key.getBytes(UTF_8), bytes -> new String(bytes, UTF_8));

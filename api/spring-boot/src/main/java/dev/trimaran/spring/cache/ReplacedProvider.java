@@ -1,23 +1,20 @@
 package dev.trimaran.spring.cache;
 
 import dev.trimaran.spring.lifecycle.BeanNames;
-import dev.trimaran.spring.selection.ClusterSelection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cache.CacheManager;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
@@ -50,7 +47,6 @@ record ReplacedProvider(String configuration, String type) {
    */
   static final int ORDER = 1;
 
-  private static final Logger LOG = LoggerFactory.getLogger(ReplacedProvider.class);
   private static final String MANAGER = "cacheManager";
   private static final Pattern CONFIGURATION =
       Pattern.compile("(?:" + BOOT_3 + "|" + BOOT_4 + ")(\\w+)CacheConfiguration");
@@ -61,32 +57,6 @@ record ReplacedProvider(String configuration, String type) {
         .filter(Matcher::matches)
         .map(name -> new ReplacedProvider(name.group(), name.group(1).toLowerCase(Locale.ROOT)))
         .findFirst();
-  }
-
-  /** Returns whether the provider can have an expiry that {@link InheritedExpiry} cannot read. */
-  boolean hidesExpiry() {
-    return !Set.of("simple", "caffeine", "redis").contains(type);
-  }
-
-  void report(boolean isDistributed) {
-    if (!isDistributed && Set.of("redis", "hazelcast", "couchbase").contains(type)) {
-      LOG.warn(
-          "Trimaran's local cache replaces the cache provider {}, so instances do not share entries."
-              + " Set trimaran.cluster.uri to share them, or spring.cache.type={} to keep the provider",
-          type,
-          type);
-    } else {
-      LOG.info(
-          "Trimaran's cache replaces the cache provider {}. Set spring.cache.type={} to keep the provider",
-          type,
-          type);
-    }
-    if (type.equals("redis")) {
-      LOG.warn(
-          "Trimaran's cache compares keys with equals, whereas the Redis provider compares their text."
-              + " The keys 7L and \"7\" are now different entries, so each eviction must use the same"
-              + " type of key as the method that it invalidates");
-    }
   }
 
   /**
@@ -145,16 +115,16 @@ record ReplacedProvider(String configuration, String type) {
   @Import(Removal.class)
   static class Replacement {
     /**
-     * Reports before any bean is created, because a bean that needs the provider's manager fails.
+     * Checks before any bean is created, because a bean that needs the provider's manager fails.
      */
     @Bean
     static BeanFactoryPostProcessor trimaranReplacedCacheProvider(Environment environment) {
-      return beans ->
-          find(beans)
-              .ifPresent(provider -> {
-                provider.report(new ClusterSelection(environment, beans).distributesCache());
-                provider.redirectDependencies(beans);
-              });
+      return beans -> {
+        Optional<ReplacedProvider> provider = find(beans);
+        ConfiguredProvider.check(
+            provider.map(ReplacedProvider::type), Binder.get(environment), beans);
+        provider.ifPresent(replaced -> replaced.redirectDependencies(beans));
+      };
     }
   }
 

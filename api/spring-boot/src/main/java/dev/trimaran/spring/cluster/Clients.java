@@ -65,6 +65,10 @@ final class Clients {
                 BundleKeys.named(
                     "trimaran.cluster.ssl.bundle", name, beans.getBeanProvider(SslBundles.class))));
     set("namespace", properties.namespace(), client::namespace);
+    set(
+        "shared-locks",
+        properties.sharedLocks(),
+        names -> client.sharedLocks(names.toArray(String[]::new)));
     set("timeout", properties.timeout(), client::timeout);
     set("cache-timeout", properties.cacheTimeout(), client::cacheTimeout);
     set("session-ttl", properties.sessionTtl(), client::sessionTtl);

@@ -27,6 +27,8 @@ import org.springframework.util.unit.DataSize;
  * @param tlsKey PEM file with the unencrypted private key of the client certificate.
  * @param ssl SSL bundle to use instead of the PEM files.
  * @param namespace Key prefix of maps, counters, jobs and caches. Defaults to "trimaran/".
+ * @param sharedLocks Names of the locks and elections that are shared with other namespaces. A
+ *     final * matches any text.
  * @param timeout Timeout of a request, including its failover. Defaults to 10 seconds.
  * @param cacheTimeout Timeout of a request to the cache. Defaults to the general timeout.
  * @param sessionTtl Time for which locks survive a crash of this instance. Defaults to 10 seconds.
@@ -46,6 +48,7 @@ record ClusterProperties(
     @Nullable Path tlsKey,
     @Nullable Ssl ssl,
     @Nullable String namespace,
+    @Nullable List<String> sharedLocks,
     @Nullable Duration timeout,
     @Nullable Duration cacheTimeout,
     @Nullable Duration sessionTtl,
@@ -112,6 +115,7 @@ record ClusterProperties(
         null,
         null,
         namespace,
+        sharedLocks,
         timeout,
         cacheTimeout,
         sessionTtl,

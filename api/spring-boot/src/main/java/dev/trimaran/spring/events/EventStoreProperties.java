@@ -72,7 +72,8 @@ record EventStoreProperties(
    * Properties for the read models.
    *
    * @param rebuildOnStart Whether to rebuild a projection during the start if its version is higher
-   *     than the version of its tables. One instance rebuilds, and the others wait for it.
+   *     than the version of its tables, or if it has gained a type with earlier events. One
+   *     instance rebuilds, and the others wait for it.
    * @param poolSize Maximum number of connections in the projections' own HikariCP pool, which has
    *     the other settings of the application's pool. With 0, projections use the application's
    *     DataSource.

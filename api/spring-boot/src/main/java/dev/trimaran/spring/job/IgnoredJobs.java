@@ -53,6 +53,7 @@ record IgnoredJobs() implements ApplicationListener<ContextRefreshedEvent> {
                   : null)
           .filter(Objects::nonNull)
           .flatMap(type -> JobMethodCheck.annotated(type).stream())
+          .filter(method -> !JobMethodCheck.isDisabled(beans, method))
           .map(Method::getName)
           .distinct()
           .toList();

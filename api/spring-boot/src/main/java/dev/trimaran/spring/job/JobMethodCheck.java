@@ -10,6 +10,7 @@ import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.core.ReactiveAdapterRegistry;
@@ -109,10 +110,18 @@ final class JobMethodCheck implements BeanPostProcessor, PriorityOrdered {
     if (beans.containsBeanDefinition(name) && !beans.getMergedBeanDefinition(name).isSingleton()) {
       return "its bean is not a singleton; move the method to a singleton bean";
     }
-    if (!beans.containsLocalBean(JobAutoConfiguration.JOBS)) {
+    if (!beans.containsLocalBean(JobAutoConfiguration.JOBS) && !isDisabled(beans, method)) {
       return "the application has no cluster; set trimaran.cluster.uri to embedded or to trimaran://HOST";
     }
     return null;
+  }
+
+  /** Returns whether the method's cron expression turns it off, so that it runs nowhere. */
+  static boolean isDisabled(ConfigurableListableBeanFactory beans, Method method) {
+    Scheduled scheduled = AnnotatedElementUtils.findMergedAnnotation(method, Scheduled.class);
+    return scheduled != null
+        && Scheduled.CRON_DISABLED.equals(
+            new EmbeddedValueResolver(beans).resolveStringValue(scheduled.cron()));
   }
 
   private static boolean isAsynchronous(Class<?> type, Method method) {

@@ -8,12 +8,14 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.Serializable;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration;
 import org.springframework.boot.cache.autoconfigure.metrics.CacheMetricsAutoConfiguration;
@@ -24,6 +26,7 @@ import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.cache.support.NoOpCacheManager;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /** Tests the cache manager together with Spring Boot's own cache auto-configuration. */
 class CacheManagerAutoConfigurationTest {
@@ -106,6 +109,24 @@ class CacheManagerAutoConfigurationTest {
         });
     runner.run(
         context -> assertThat(timeLeft(context.getBean(CacheManager.class), "books")).isEmpty());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"EXCHANGERATES_TIMETOLIVE", "EXCHANGE_RATES_TIME_TO_LIVE"})
+  void anEnvironmentVariableSetsTheTimeToLive(String variable) {
+    var environment =
+        new SystemEnvironmentPropertySource(
+            "systemEnvironment", Map.of("TRIMARAN_CACHE_CACHES_" + variable, "1h"));
+    runner
+        .withInitializer(
+            context -> context.getEnvironment().getPropertySources().addFirst(environment))
+        .run(context -> {
+          CacheManager caches = context.getBean(CacheManager.class);
+          assertThat(timeLeft(caches, "exchangeRates")).isPresent();
+          assertThat(timeLeft(caches, "exchange-rates")).isPresent();
+          assertThat(timeLeft(caches, "rates")).isEmpty();
+          assertThat(timeLeft(caches, "übrige")).isEmpty();
+        });
   }
 
   @Test

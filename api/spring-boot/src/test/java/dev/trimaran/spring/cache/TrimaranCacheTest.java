@@ -23,7 +23,7 @@ class TrimaranCacheTest {
 
   static final CachePolicy POLICY =
       CachePolicy.of(
-          new CacheProperties(null, null, Map.of(), null, false, false, true),
+          new CacheProperties(null, null, Map.of(), null, false, false, false, true),
           new DefaultListableBeanFactory(),
           new StandardEnvironment());
 

@@ -37,7 +37,9 @@ public final class SpringCommand extends SpringSuiteCommand {
         launcher(name).version(),
         _ ->
             withFixedHeap(
-                "-Dbench.cache-manager=TrimaranCaches", "-Dtrimaran.cache.max-size=32MB"));
+                "-Dbench.cache-manager=TrimaranCaches",
+                "-Dtrimaran.cache.replace-provider=true",
+                "-Dtrimaran.cache.max-size=32MB"));
   }
 
   /** The misses would enlarge the heap, and the hits would then pay for its page faults. */

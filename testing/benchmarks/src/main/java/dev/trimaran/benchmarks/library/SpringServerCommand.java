@@ -52,6 +52,7 @@ public final class SpringServerCommand extends SpringSuiteCommand {
         group ->
             List.of(
                 "-Dbench.cache-manager=ClusterCaches",
+                "-Dtrimaran.cache.replace-provider=true",
                 "-Dtrimaran.cluster.redis=" + start(server, group)));
   }
 

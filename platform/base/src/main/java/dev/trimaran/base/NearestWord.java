@@ -1,22 +1,22 @@
-package dev.trimaran.server.config;
+package dev.trimaran.base;
 
 import java.util.Collection;
 import java.util.Comparator;
 
-/** Suggests the intended word for a misspelled flag, key or variable. */
-final class NearestWord {
+/** Suggests the intended word for a misspelled flag, key, property or variable. */
+public final class NearestWord {
 
   private NearestWord() {}
 
   /** Returns the known word with the smallest edit distance to {@code word}. */
-  static String find(String word, Collection<String> known) {
+  public static String find(String word, Collection<String> known) {
     return known.stream()
         .min(Comparator.comparingInt((String k) -> distance(word, k)).thenComparing(k -> k))
         .orElse("");
   }
 
   /** Returns the Levenshtein distance. */
-  static int distance(String a, String b) {
+  private static int distance(String a, String b) {
     int[] row = new int[b.length() + 1];
     for (int j = 0; j <= b.length(); j++) {
       row[j] = j;
