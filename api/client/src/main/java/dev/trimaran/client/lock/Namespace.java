@@ -49,8 +49,9 @@ public record Namespace(String prefix, List<String> sharedLocks) {
           "OTHER_NAMESPACE",
           "the lock or election '%s' is in use by the namespace '%s', but this client has the namespace '%s'"
               .formatted(name, Names.unescape(other.get()).substring(1), prefix),
-          ("a name applies to the whole cluster, so choose another, such as \"%s%s\"; to share it, call"
-                  + " sharedLocks(\"%2$s\") on each client's builder, or set trimaran.cluster.shared-locks=%2$s")
+          ("a name applies to the whole cluster, so choose another, such as \"%1$s%2$s\";"
+                  + " to share it, call sharedLocks(\"%2$s\") on each client's builder,"
+                  + " or set trimaran.cluster.shared-locks=%2$s")
               .formatted(prefix, name));
     }
   }

@@ -2,8 +2,6 @@ package dev.trimaran.spring.cache;
 
 import java.time.Duration;
 import java.util.Locale;
-import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -31,14 +29,17 @@ record CachePolicy(CacheProperties properties, Binder binder, CacheTypes types) 
    * exactly, because Spring changes both when it binds an environment variable.
    */
   CacheProperties.@Nullable One settings(String cache) {
-    Map<String, CacheProperties.One> all = properties.caches();
-    return Stream.concat(Stream.of(cache), all.keySet().stream())
-        .filter(name ->
-            all.containsKey(name)
-                && dashed(name).replace("-", "").equals(dashed(cache).replace("-", "")))
-        .findFirst()
-        .map(all::get)
-        .orElseGet(() -> bind("caches." + dashed(cache)));
+    CacheProperties.One exact = properties.caches().get(cache);
+    if (exact != null) {
+      return exact;
+    }
+    String letters = dashed(cache).replace("-", "");
+    for (var entry : properties.caches().entrySet()) {
+      if (dashed(entry.getKey()).replace("-", "").equals(letters)) {
+        return entry.getValue();
+      }
+    }
+    return bind("caches." + dashed(cache));
   }
 
   /**
