@@ -11,7 +11,6 @@ import dev.trimaran.events.toolkit.serialization.EventSerializer;
 import dev.trimaran.events.toolkit.worker.RunningWorker;
 import java.lang.System.Logger.Level;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -39,8 +38,6 @@ import org.jspecify.annotations.Nullable;
  * JdbcDatabase}.
  */
 public final class Projector {
-
-  private static final Duration RESUME_TIMEOUT = Duration.ofSeconds(30);
 
   private final ProjectionContext context;
   private final InstantSource clock;
@@ -300,14 +297,15 @@ public final class Projector {
     context.reporter().warnIfFormIsUnspecified(projection, context.events());
     checkRules(projection);
     try {
-      boolean wasStopped = stopOf(projection) != null;
+      var resumption = new Resumption(context, generations, projection);
+      boolean wasStopped = resumption.stop() != null;
       new Rebuild(context, clock, generations, validate(projection), watcher)
           .run(validate(workers));
       if (wasStopped) {
-        resume(projection); // The new tables end where the old tables have ended.
-        Quarantined stop = stopOf(projection);
+        resumption.run(); // The new tables end where the old tables have ended.
+        Quarantined stop = resumption.stop();
         if (stop != null) {
-          throw new ProjectionException(ProjectionException.describeStop(projection.name(), stop));
+          throw resumption.failure(stop);
         }
       }
     } catch (SQLException e) {
@@ -353,7 +351,8 @@ public final class Projector {
    * @throws ProjectionException if the database fails
    */
   public List<Quarantined> retryAll(Projection projection) {
-    return release(projection, RequestedRetries::retryAll);
+    return release(
+        projection, RequestedRetries::retryAll, new Resumption(context, generations, projection));
   }
 
   /**
@@ -365,9 +364,11 @@ public final class Projector {
   }
 
   private void requireReleased(Projection projection, String stream, boolean skip) {
-    for (Quarantined entry : release(projection, retries -> retries.retry(stream, skip))) {
+    var resumption = new Resumption(context, generations, projection);
+    for (Quarantined entry :
+        release(projection, retries -> retries.retry(stream, skip), resumption)) {
       if (entry.stream().equals(stream)) {
-        throw new ProjectionException(ProjectionException.describeStop(projection.name(), entry));
+        throw resumption.failure(entry);
       }
     }
   }
@@ -376,7 +377,7 @@ public final class Projector {
     void execute(RequestedRetries retries) throws SQLException, InterruptedException;
   }
 
-  private List<Quarantined> release(Projection projection, Request request) {
+  private List<Quarantined> release(Projection projection, Request request, Resumption resumption) {
     try {
       Ownership owner = generations.acquireByForce(projection, "retry-" + UUID.randomUUID());
       var task = new ProjectionTask(context, projection, owner);
@@ -389,7 +390,7 @@ public final class Projector {
       } finally {
         generations.releaseIfOwned(owner);
       }
-      resume(projection);
+      resumption.run();
       return context
           .database()
           .read(db -> Quarantine.list(db, projection.name(), owner.generation()));
@@ -402,29 +403,6 @@ public final class Projector {
               + projection.name()
               + " was interrupted: retry again to continue",
           e);
-    }
-  }
-
-  private @Nullable Quarantined stopOf(Projection projection) throws SQLException {
-    Ownership current = generations.find(projection);
-    return current == null
-        ? null
-        : context.database().<@Nullable Quarantined>read(db -> Quarantine.stop(db, current));
-  }
-
-  /** Runs a stopped projection on this thread, until it stops again or has caught up. */
-  private void resume(Projection projection) throws InterruptedException {
-    long last =
-        context.log().read(Read.matching(EventQuery.ALL).backwards().atMost(1).upToDate()).last();
-    // The listeners would take the end of this run for the end of the running instance's tenure.
-    ProjectionContext own = context.with(context.reporter().withoutListeners());
-    var adapter = new OwnedProjection(own, generations, projection, OwnedProjection.INLINE, false);
-    try (var run = new ProjectionRun(context.log(), restored -> adapter)) {
-      var unused = run.await(last, RESUME_TIMEOUT);
-    } catch (ProjectionException e) {
-      if (adapter.quarantined().isEmpty()) {
-        throw e;
-      }
     }
   }
 
