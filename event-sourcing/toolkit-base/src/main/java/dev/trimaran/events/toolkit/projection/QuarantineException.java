@@ -24,7 +24,10 @@ public final class QuarantineException extends RuntimeException {
   }
 
   static String describe(String projection, Quarantined stream) {
-    return "projection %s has quarantined stream %s: fix the cause and retry the stream, or skip the event (%s)"
+    return """
+    projection %s has quarantined stream %s: fix the cause and retry the stream, or skip the \
+    event (%s)\
+    """
         .formatted(projection, stream.stream(), stream.error());
   }
 }

@@ -253,12 +253,10 @@ final class ReadModelWriter implements AutoCloseable {
     String name = task.projection().name();
     if (stops) {
       hasTriedStop = true;
-      var reason =
-          new ProjectionException(
-              ProjectionException.describeStop(name, entry) + advice,
-              monitor.personalData().retained(failure, Quarantine.MAX_FAILURE_LENGTH));
-      observer.stopped(reason);
-      task.context().reporter().eventFailed(name, entry, reason.getMessage(), failure);
+      String message = ProjectionException.describeStop(name, entry) + advice;
+      Throwable cause = monitor.personalData().retained(failure, Quarantine.MAX_FAILURE_LENGTH);
+      observer.stopped(new ProjectionException(message, cause));
+      task.context().reporter().eventFailed(name, entry, message, failure);
     } else {
       observer.quarantined(entry);
       String message = QuarantineException.describe(name, entry) + advice;
@@ -431,18 +429,14 @@ final class ReadModelWriter implements AutoCloseable {
           new CheckpointUpdate(
               task, partition.number(), turn.isAlone() ? null : PARALLEL_LOCK_TIMEOUT);
       Coverage after = apply(rows, update, batch, next, monitor);
-      boolean passesStop = removeStopBefore(after.position(), db);
+      removeStopBefore(after.position(), db);
       if (step != null) {
         step.run(db);
       }
       renewOnSqlite(db, dialect);
       isCommitting = true;
       db.commit();
-      coverage = after;
-      if (passesStop) {
-        stop = null;
-        hasTriedStop = false;
-      }
+      committed(after);
       isReusable = true;
       return null;
     } catch (FencedException e) {
@@ -475,12 +469,18 @@ final class ReadModelWriter implements AutoCloseable {
     }
   }
 
-  private boolean removeStopBefore(long position, Connection db) throws SQLException {
-    if (stop == null || stop.position() >= position) {
-      return false;
+  private void removeStopBefore(long position, Connection db) throws SQLException {
+    if (stop != null && stop.position() < position) {
+      Quarantine.remove(db, task.owner(), stop.position());
     }
-    Quarantine.remove(db, task.owner(), stop.position());
-    return true;
+  }
+
+  private void committed(Coverage after) {
+    coverage = after;
+    if (stop != null && stop.position() < after.position()) {
+      stop = null;
+      hasTriedStop = false;
+    }
   }
 
   /** SQLite has a single write lock, so a transaction holds up any other renewal of the lease. */

@@ -86,7 +86,8 @@ public final class SqlProjection {
   /** A rule in a comment of the wrong kind or place, or with a misspelled keyword. */
   private static final Pattern LOST_RULE =
       Pattern.compile(
-          "(?:--+|/\\*+)\\s*(?:on[\\s_]*|(?:no|om|onn|when)\\s+)\\p{Lu}\\p{Ll}\\w*(?:\\s*,\\s*\\w+)*[\\s:*/]*");
+          "(?:--+|/\\*+)\\s*(?:on[\\s_]*|(?:no|om|onn|when)\\s+)"
+              + "\\p{Lu}\\p{Ll}\\w*(?:\\s*,\\s*\\w+)*[\\s:*/]*");
 
   /** A statement that has no effect on new tables, unless the schema has inserted rows. */
   private static final Pattern CHANGES_ROWS = SqlText.pattern("(?:UPDATE|DELETE\\s+FROM)\\s+\\{");
@@ -236,7 +237,7 @@ is an ordinary comment, start it with a different word\
     for (String header : HEADERS) {
       if (UnmatchedRules.isTypo(text, header) && header.contains("1") == text.contains("1")) {
         throw new ProjectionException(
-            "'%s' looks like a misspelled directive: write '-- %s' on a line of its own, or reword the comment"
+            "'%s' looks like a misspelled directive: write '-- %s', or reword the comment"
                 .formatted(comment.strip(), header.replace("1", "NUMBER")));
       }
     }
