@@ -352,7 +352,7 @@ class SnapshotContractIT {
                 .subject(Paid.class, paid -> paid.amount() == 987_654_321 ? older : null),
             SUMS);
     if (log instanceof EmbeddedEvents) {
-      String error = catchThrowable(() -> declared.forget(older)).getMessage();
+      String error = catchThrowable(() -> declared.forget(older)).toString();
       String list = error.substring(error.indexOf('[') + 1, error.indexOf(']'));
       List.of(list.split(", ")).forEach(name -> log.delete(name, ExpectedRevision.ANY));
       scavenge();

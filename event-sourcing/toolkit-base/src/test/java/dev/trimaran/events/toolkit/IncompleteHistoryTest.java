@@ -107,8 +107,8 @@ class IncompleteHistoryTest {
 
   @Test
   void reportsAnOlderEventWhoseSubjectCannotBeComputed() {
-    store(PLAIN).append("old", ExpectedRevision.ANY, List.of(new Reserved(null, "1"), ANN));
-    EventStore store = store(PLAIN.subject(Reserved.class, event -> event.guest().strip()));
+    store(PLAIN).append("old", ExpectedRevision.ANY, List.of(new Reserved("", "1"), ANN));
+    EventStore store = store(PLAIN.subject(Reserved.class, event -> event.guest().substring(0, 3)));
     assertThatThrownBy(() -> store.forget("ann")).hasMessageContaining("may be incomplete");
     assertThat(store.read("old")).hasSize(1);
   }

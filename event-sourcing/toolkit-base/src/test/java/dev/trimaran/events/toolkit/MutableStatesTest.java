@@ -1,5 +1,6 @@
 package dev.trimaran.events.toolkit;
 
+import org.jspecify.annotations.Nullable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -36,7 +37,7 @@ class MutableStatesTest {
   /** Immutable, although its getters assign fields. */
   static final class Memoized {
     final List<Integer> items;
-    private Integer sum;
+    private @Nullable Integer sum;
     private transient int lookups;
 
     Memoized(List<Integer> items) {
@@ -90,7 +91,7 @@ class MutableStatesTest {
     assertRejected(new StringBuilder(), text -> text.append('a'));
     assertRejected(new Fluent(), state -> state.add(1));
     assertRejected(new Cart(new ArrayList<>(), Map.of()), cart -> cart.items().add(1));
-    assertRejected(new Cart(List.of(), Map.of("a", new int[1])), c -> c.totals().get("a")[0] = 1);
+    assertRejected(new Cart(List.of(), Map.of("a", new int[1])), c -> c.totals().values().forEach(each -> each[0] = 1));
   }
 
   @Test
@@ -150,6 +151,7 @@ class MutableStatesTest {
   }
 
   @Test
+  @SuppressWarnings("NullAway") // An application without null checks may start from null.
   void acceptsANullStateAndAStateWithACycle() {
     assertThat(store.handle("a", adding((String) null, (s, e) -> "open"), 1).state()).isNotNull();
     Object[] cycle = new Object[1];

@@ -19,7 +19,10 @@ public final class UnusableSnapshotException extends IllegalStateException {
 
   static UnusableSnapshotException missing(String stream, long first, @Nullable Object initial) {
     // The class of a collection of the JDK is often private.
-    boolean hasName = initial != null && !(initial instanceof Collection || initial instanceof Map);
+    Class<?> type =
+        initial == null || initial instanceof Collection || initial instanceof Map
+            ? Object.class
+            : initial.getClass();
     return new UnusableSnapshotException(
         """
         the state of stream %s is unknown, because its events before revision %s are gone and no \
@@ -27,6 +30,6 @@ public final class UnusableSnapshotException extends IllegalStateException {
         store.keeping(Snapshots.NONE.replayingRemainingEvents(%s.class)). Otherwise restore the \
         events, and call store.snapshot before you truncate\
         """
-            .formatted(stream, first, hasName ? initial.getClass().getSimpleName() : "Object"));
+            .formatted(stream, first, type.getSimpleName()));
   }
 }

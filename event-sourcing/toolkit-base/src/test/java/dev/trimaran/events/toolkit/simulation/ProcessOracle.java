@@ -1,5 +1,6 @@
 package dev.trimaran.events.toolkit.simulation;
 
+import java.util.Objects;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.process.Stuck;
 import java.time.Instant;
@@ -54,7 +55,7 @@ final class ProcessOracle {
     }
     String first = types.get(steps.getFirst().name());
     steps.forEach(step -> types.remove(step.name()));
-    return types.keySet().stream().filter(input -> types.get(input).equals(first)).toList();
+    return types.keySet().stream().filter(input -> Objects.equals(types.get(input), first)).toList();
   }
 
   /** An operator's erasure ends a process in another way, after which no event is reported. */
