@@ -73,9 +73,7 @@ final class ConfiguredProvider {
         """
             .formatted(provider, type.orElse("PROVIDER")));
     Assert.state(
-        settings.isEmpty()
-            || own.timeToLive() != null
-            || own.caches().values().stream().anyMatch(cache -> cache.timeToLive() != null),
+        settings.isEmpty() || own.timeToLive() != null,
         "Trimaran's cache ignores the settings of "
             + provider
             + ", so its entries would never expire. Remove those settings, or set a TTL, as in"
