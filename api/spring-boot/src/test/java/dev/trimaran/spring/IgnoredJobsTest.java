@@ -68,11 +68,14 @@ class IgnoredJobsTest {
   }
 
   @Test
-  void warnsAboutASecondSchedulingProcessor(CapturedOutput output) {
+  void rejectsASecondSchedulingProcessor() {
     remote
         .withBean(Reports.class)
         .withBean("second", ScheduledAnnotationBeanPostProcessor.class)
-        .run(context -> assertThat(output).contains("several beans process @Scheduled"));
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .hasMessageContaining("several beans process @Scheduled"));
   }
 
   /** Spring 6 and 7 name the processor differently. */

@@ -16,7 +16,8 @@ import org.springframework.context.event.ContextRefreshedEvent;
 
 /**
  * Warns about each {@link OncePerCluster} method that has not become a job when its context has
- * started. Startup continues, because tests often omit scheduling or replace the bean.
+ * started. Startup continues, because tests often omit scheduling or replace the bean. It fails
+ * only if two processors would run the method.
  *
  * <p>This listener is also in {@code spring.factories}, for applications without the
  * auto-configuration. Spring calls only one of the two instances, because they are equal.
@@ -71,9 +72,12 @@ record IgnoredJobs() implements ApplicationListener<ContextRefreshedEvent> {
           + " add @EnableScheduling";
     }
     if (processors.size() > 1) {
-      return "also runs on every instance without a lock, because several beans process @Scheduled;"
-          + " keep only one of "
-          + processors;
+      throw new IllegalStateException(
+          "the @OncePerCluster methods of the bean '"
+              + name
+              + "' would also run on every instance without a lock, because"
+              + " several beans process @Scheduled; keep only one of "
+              + processors);
     }
     if (!(beans.getSingleton(JobAutoConfiguration.METHODS) instanceof JobMethods jobs)) {
       return "can run on every instance without a lock, because Trimaran's jobs are not configured"

@@ -1,6 +1,5 @@
 package dev.trimaran.events.toolkit;
 
-import org.jspecify.annotations.Nullable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,6 +16,7 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class MutableStatesTest {
@@ -91,7 +91,9 @@ class MutableStatesTest {
     assertRejected(new StringBuilder(), text -> text.append('a'));
     assertRejected(new Fluent(), state -> state.add(1));
     assertRejected(new Cart(new ArrayList<>(), Map.of()), cart -> cart.items().add(1));
-    assertRejected(new Cart(List.of(), Map.of("a", new int[1])), c -> c.totals().values().forEach(each -> each[0] = 1));
+    assertRejected(
+        new Cart(List.of(), Map.of("a", new int[1])),
+        c -> c.totals().values().forEach(each -> each[0] = 1));
   }
 
   @Test

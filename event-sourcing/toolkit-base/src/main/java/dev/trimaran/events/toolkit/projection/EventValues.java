@@ -2,7 +2,9 @@ package dev.trimaran.events.toolkit.projection;
 
 import dev.trimaran.events.toolkit.context.Metadata;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonPointer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.cfg.JsonNodeFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -29,8 +31,12 @@ final class EventValues {
     this.data = data;
   }
 
-  /** Returns the value with the given name, or null if the event has no such field. */
-  @Nullable Object get(String name) {
+  /** Returns the values of a statement's parameters, with null for each missing field. */
+  @Nullable Object[] get(List<String> names) {
+    return names.stream().map(name -> get(name, names)).toArray();
+  }
+
+  private @Nullable Object get(String name, List<String> all) {
     if (name.startsWith(METADATA)) {
       return Metadata.of(event).get(name.substring(METADATA.length())).orElse(null);
     }
@@ -41,8 +47,30 @@ final class EventValues {
       case "$id" -> event.id().toString();
       case "$type" -> type;
       case "$created" -> event.created().toString();
-      default -> value(data.at("/" + name.replace('.', '/')));
+      default -> {
+        JsonNode field = data.at("/" + name.replace('.', '/'));
+        if (field.isMissingNode()) {
+          rejectMisspelling(name, all);
+        }
+        yield value(field);
+      }
     };
+  }
+
+  private void rejectMisspelling(String name, List<String> all) {
+    String parent = name.substring(0, name.lastIndexOf('.') + 1);
+    String last = name.substring(parent.length());
+    JsonNode owner = data.at(JsonPointer.compile("/" + name.replace('.', '/')).head());
+    for (String field : owner.propertyNames()) {
+      if (UnmatchedRules.isMisspelledField(last, field) && !all.contains(parent + field)) {
+        throw new ProjectionException(
+            """
+            :%1$s would be NULL, because this %2$s has no such field: write :%3$s. If other events \
+            have that field, use both names in the statement, as in COALESCE(:%1$s, :%3$s)\
+            """
+                .formatted(name, type, parent + field));
+      }
+    }
   }
 
   private static @Nullable Object value(JsonNode node) {

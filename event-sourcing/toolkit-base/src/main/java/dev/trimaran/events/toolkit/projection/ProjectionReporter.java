@@ -1,7 +1,6 @@
 package dev.trimaran.events.toolkit.projection;
 
 import dev.trimaran.events.toolkit.log.RecordedEvent;
-import dev.trimaran.events.toolkit.serialization.EventSerializer;
 import dev.trimaran.events.toolkit.status.HungCall;
 import dev.trimaran.events.toolkit.status.Lag;
 import dev.trimaran.events.toolkit.worker.WorkScopes;
@@ -100,21 +99,6 @@ final class ProjectionReporter {
             "the delivery of effect %s failed (attempt %s) and will be retried"
                 .formatted(effect.key(), effect.attempt()),
             reason));
-  }
-
-  /** Warns if a SQL projection reads converted types in their stored form without saying so. */
-  void warnIfFormIsUnspecified(Projection projection, EventSerializer events) {
-    List<String> converted = projection.sql().convertedTypes(events);
-    if (projection.sql().form() == SqlHandlers.Form.UNSPECIFIED && !converted.isEmpty()) {
-      LOG.log(
-          System.Logger.Level.WARNING,
-          """
-          projection %s ignores the renames, upcasters and removals of %s, so its tables may be wrong: \
-          add the line '-- events current' and rebuild it, or add '-- events stored' if its SQL \
-          converts old events itself\
-          """
-              .formatted(projection.name(), converted));
-    }
   }
 
   /** Reports that a stream stays in quarantine after "an automatic" or "a requested" retry. */

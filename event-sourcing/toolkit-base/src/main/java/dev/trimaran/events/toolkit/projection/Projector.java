@@ -188,6 +188,7 @@ public final class Projector {
   }
 
   private void checkRules(Projection projection) {
+    projection.sql().requireForm(projection.name(), context.events());
     try {
       for (String type : unmatchedTypes(projection)) {
         ProjectionReporter.LOG.log(
@@ -212,7 +213,6 @@ public final class Projector {
   }
 
   private RunningProjection reporting(Projection projection, ProjectionRun run) {
-    context.reporter().warnIfFormIsUnspecified(projection, context.events());
     startedProjections.putIfAbsent(projection.name(), RunningWorker.resetNumber(context.log()));
     return new ReportingRun(run, run::status, context.log()).start();
   }
@@ -294,7 +294,6 @@ public final class Projector {
    */
   public void rebuild(Projection projection, int workers, Consumer<Progress> watcher)
       throws InterruptedException {
-    context.reporter().warnIfFormIsUnspecified(projection, context.events());
     checkRules(projection);
     try {
       var resumption = new Resumption(context, generations, projection);

@@ -18,7 +18,7 @@ record SqlHandlers(Form form, Map<String, Handler<EventValues>> byType, String t
   enum Form {
     CURRENT,
     STORED,
-    /** Like {@link #STORED}, because existing SQL may convert old events itself. */
+    /** Permitted only while both forms are the same. */
     UNSPECIFIED
   }
 
@@ -63,6 +63,20 @@ record SqlHandlers(Form form, Map<String, Handler<EventValues>> byType, String t
                 ? new CurrentForms(json).isConverted(type)
                 : events.version(type) > 1)
         .toList();
+  }
+
+  /** Rejects SQL that would miss a rename or an upcaster, unless it asks for the stored form. */
+  void requireForm(String projection, EventSerializer events) {
+    List<String> converted = form == Form.UNSPECIFIED ? convertedTypes(events) : List.of();
+    if (!converted.isEmpty()) {
+      throw new ProjectionException(
+          """
+          projection %s would ignore the renames, upcasters and removals of %s: add the line \
+          '-- events current' and rebuild it, or add '-- events stored' if its SQL converts old \
+          events itself\
+          """
+              .formatted(projection, converted));
+    }
   }
 
   /** Returns whether these handlers receive events that the serializer has converted. */

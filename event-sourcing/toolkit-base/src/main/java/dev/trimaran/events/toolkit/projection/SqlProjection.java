@@ -33,14 +33,14 @@ import org.jspecify.annotations.Nullable;
  * :$stream}, {@code :$revision}, {@code :$position}, {@code :$id}, {@code :$type} and {@code
  * :$created} refer to properties of the recorded event. {@code :$metadata.tenant} is an entry of
  * the application's metadata, whose key must not contain a hyphen. A missing field is bound as
- * NULL.
+ * NULL. The event fails instead if it has a field with almost that name which the statement omits.
  *
  * <p>With {@code -- events current}, the statements receive events as Java code does: after the
  * renames, upcasters and removals of the projector's {@code JsonEvents}. An erased event is skipped
  * unless {@code JsonEvents.forgotten} replaces it. The parts of a split event have the same ID,
  * position and revision. With {@code -- events stored}, the statements receive the stored names and
- * fields, and no erased events. A file without either line gets the stored form, and causes a
- * warning if one of its types was renamed, changed or removed.
+ * fields, and no erased events. A file without either line gets the stored form, and does not start
+ * if one of its types was renamed, changed or removed.
  *
  * <p>The line {@code -- allow hidden rows} stands for {@link Projection#allowHiddenRows}, and
  * {@code -- independent streams} for {@link Projection#independentStreams}.
@@ -372,10 +372,7 @@ is an ordinary comment, start it with a different word\
   private static void run(List<Statement> statements, EventValues values, ReadModel db)
       throws Exception {
     for (Statement statement : statements) {
-      db.enqueue(
-          statement.sql(),
-          statement.names().stream().map(values::get).toArray(),
-          statement.texts());
+      db.enqueue(statement.sql(), values.get(statement.names()), statement.texts());
     }
   }
 }

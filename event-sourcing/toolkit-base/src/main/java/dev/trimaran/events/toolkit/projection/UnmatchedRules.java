@@ -15,6 +15,7 @@ import java.util.TreeSet;
  */
 final class UnmatchedRules {
   private static final int RECENT_EVENTS = 200;
+  private static final int MIN_TYPO_LETTERS = 5;
 
   private UnmatchedRules() {}
 
@@ -63,6 +64,18 @@ final class UnmatchedRules {
     return new ProjectionException(
         "'-- on %1$s' in projection %2$s matches no event: %3$s. If the type is right, write '-- on \"%1$s\"'"
             .formatted(type, projection.name(), remedy));
+  }
+
+  /**
+   * Returns whether a missing field's name is probably meant for another field. A replaced letter
+   * does not count, because it often gives another word, as with {@code date} and {@code rate}.
+   */
+  static boolean isMisspelledField(String name, String field) {
+    String a = letters(name);
+    String b = letters(field);
+    boolean isReplaced = a.length() == b.length() && a.chars().sum() != b.chars().sum();
+    return a.equals(b)
+        || (b.length() >= MIN_TYPO_LETTERS && !isReplaced && isTypo(a, b) && !differInDigits(a, b));
   }
 
   private static boolean differInDigits(String type, String other) {

@@ -21,8 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.logging.Logger;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 
@@ -128,32 +126,35 @@ class CurrentFormsTest {
   }
 
   @Test
-  void keepsTheStoredFormByDefault() throws Exception {
+  void keepsTheStoredFormOnRequest() throws Exception {
     appendHistory();
 
-    assertThat(run(EVOLVED, payments("", "MoneyIn, Noted, Paid")))
+    assertThat(run(EVOLVED, payments("-- events stored", "MoneyIn, Noted, Paid")))
         .containsExactly("MoneyIn 12345678901234567.89", "Noted", "Paid 3 usd x");
   }
 
   @Test
-  void warnsOnlyIfAConvertedTypeHasNoChosenForm() {
-    List<String> logged = new CopyOnWriteArrayList<>();
-    Logger logger = Logger.getLogger(Projector.class.getName());
-    logger.setFilter(record -> !logged.add(record.getMessage()));
-    try {
-      projector(EVOLVED).inline(payments(CURRENT, "Paid")).close();
-      projector(EVOLVED).inline(payments("-- events stored", "Paid")).close();
-      projector(EVOLVED).inline(payments("", "Other")).close();
-      projector(EVOLVED).inline(payments("", "Other, MoneyIn, Paid, Tipped, Noted")).close();
-    } finally {
-      logger.setFilter(null);
-    }
+  void rejectsOnlyAConvertedTypeWithoutAChosenForm() {
+    projector(EVOLVED).inline(payments(CURRENT, "Paid")).close();
+    projector(EVOLVED).inline(payments("", "Other")).close();
 
-    assertThat(logged)
-        .filteredOn(line -> line.contains(CURRENT))
-        .singleElement()
-        .asString()
-        .contains("[MoneyIn, Paid, Tipped, Noted]");
+    Projection undecided = payments("", "Other, MoneyIn, Paid, Tipped, Noted");
+    assertThatThrownBy(() -> projector(EVOLVED).inline(undecided))
+        .hasMessageContainingAll("[MoneyIn, Paid, Tipped, Noted]", CURRENT, "-- events stored");
+  }
+
+  @Test
+  void failsAnEventWhoseFieldIsMisspelledInTheStatement() throws Exception {
+    append("Paid", "{'amount':1,'currency':'a','currencys':'b','extro':'c','extra2':'d'}", "{}");
+    Projection payments = payments("", "Paid");
+    assertThat(run(JsonEvents.of(), payments)).containsExactly("Paid 1 a");
+
+    for (String field : List.of("Amount", "amounts", "amuont", "a_mount")) {
+      append("Paid", "{'" + field + "':1}", "{}");
+      assertThatThrownBy(() -> run(JsonEvents.of(), payments))
+          .hasMessageContainingAll(":amount would be NULL", "write :" + field);
+      projector(JsonEvents.of()).skip(payments, "order-1");
+    }
   }
 
   @Test

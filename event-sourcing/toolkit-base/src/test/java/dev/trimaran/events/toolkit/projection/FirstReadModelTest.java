@@ -132,7 +132,7 @@ class FirstReadModelTest {
               new byte[0],
               List.of());
       var values = new EventValues(new RecordedEvent(0, "s", 0, Instant.EPOCH, event));
-      assertThat(String.valueOf(values.get("amount"))).isEqualTo(amount);
+      assertThat(String.valueOf(values.get(List.of("amount"))[0])).isEqualTo(amount);
     }
   }
 

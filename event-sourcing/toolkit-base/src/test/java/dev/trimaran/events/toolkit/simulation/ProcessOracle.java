@@ -1,6 +1,5 @@
 package dev.trimaran.events.toolkit.simulation;
 
-import java.util.Objects;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.process.Stuck;
 import java.time.Instant;
@@ -10,6 +9,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -55,7 +55,9 @@ final class ProcessOracle {
     }
     String first = types.get(steps.getFirst().name());
     steps.forEach(step -> types.remove(step.name()));
-    return types.keySet().stream().filter(input -> Objects.equals(types.get(input), first)).toList();
+    return types.keySet().stream()
+        .filter(input -> Objects.equals(types.get(input), first))
+        .toList();
   }
 
   /** An operator's erasure ends a process in another way, after which no event is reported. */
