@@ -148,7 +148,7 @@ class DataBrowserTest {
     int clientPort = Objects.requireNonNull(node.store()).clientPorts().getFirst();
     try (var kv = KvClient.connect(List.of("127.0.0.1:" + clientPort))) {
       kv.leaseGrant(LeaseGrantRequest.newBuilder().setID(0xab).setTTL(600).build()).join();
-      for (String key : List.of("lock/nested/other", "lock/ab-7", "lock/ab", "lock/ab-1")) {
+      for (String key : List.of("lock/nested/other", "lock/ab-7", "lock/ab", "lock/ab-1@shop%2F")) {
         kv.put(PutRequest.newBuilder().setKey(KvClient.bytes(key)).setLease(0xab).build()).join();
       }
     }

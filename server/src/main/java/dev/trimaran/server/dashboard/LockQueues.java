@@ -15,9 +15,9 @@ import java.util.function.Function;
 
 /**
  * Recognizes the keys of locks and elections, and finds their holders. A contender's key is {@code
- * NAME/LEASE-N} for the Java API, or {@code NAME/LEASE} with an empty value for etcd's locks. The
- * oldest key holds the lock. An instance serves one request and reads each queue once, so that a
- * response cannot show two holders.
+ * NAME/LEASE-N@NAMESPACE} for the Java API, or {@code NAME/LEASE} with an empty value for etcd's
+ * locks. The oldest key holds the lock. An instance serves one request and reads each queue once,
+ * so that a response cannot show two holders.
  */
 final class LockQueues {
 
@@ -44,7 +44,8 @@ final class LockQueues {
     }
     String key = keyOf(version);
     String prefix = key.substring(0, key.lastIndexOf('/') + 1);
-    String contender = Long.toHexString(version.lease()) + (value.isEmpty() ? "(-\\d+)?" : "-\\d+");
+    String contender =
+        Long.toHexString(version.lease()) + "(-\\d+(@.*)?)" + (value.isEmpty() ? "?" : "");
     if (prefix.isEmpty() || !key.substring(prefix.length()).matches(contender)) {
       return Optional.empty();
     }

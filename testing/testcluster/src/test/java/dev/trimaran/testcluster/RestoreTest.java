@@ -180,14 +180,14 @@ class RestoreTest {
   @Test
   void aNewSessionKeepsTheKeysThatItHasReplaced() {
     long lost = session();
-    put("leader/" + Long.toHexString(lost), "a", lost);
+    put("leader/" + Long.toHexString(lost) + "-1@shop%2F", "a", lost);
     put("registered-again", "a", lost);
     put("registered-once", "a", lost);
     Data data = CLUSTER.engine().capture();
 
     CLUSTER.expireLease(lost);
     long session = session();
-    put("leader/" + Long.toHexString(session), "a", session);
+    put("leader/" + Long.toHexString(session) + "-1@shop%2F", "a", session);
     put("registered-again", "a", session);
     CLUSTER.restore(data);
 

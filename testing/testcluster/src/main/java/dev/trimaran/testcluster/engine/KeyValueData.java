@@ -43,7 +43,7 @@ record KeyValueData(
       String key = entry.getKey().toStringUtf8();
       int end = key.lastIndexOf('/') + 1;
       return entry.getLease() != 0
-              && key.substring(end).matches(Long.toHexString(entry.getLease()) + "(-\\d+)?")
+              && key.substring(end).matches(Long.toHexString(entry.getLease()) + "(-\\d+(@.*)?)?")
           ? Optional.of(new Contender(key.substring(0, end), entry.getValue()))
           : Optional.empty();
     }
