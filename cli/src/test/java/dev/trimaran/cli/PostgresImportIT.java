@@ -171,7 +171,11 @@ class PostgresImportIT {
     Decider<Moved, Moved, Moved> home =
         Decider.of(new Moved("", ""), (move, state) -> List.of(move), (state, move) -> move);
     EventStore store =
-        EventStore.over(source, JsonEvents.of(Moved.class).subject(Moved.class, Moved::person))
+        EventStore.over(
+                source,
+                JsonEvents.of(Moved.class)
+                    .subject(Moved.class, Moved::person)
+                    .skippingForgotten(Moved.class))
             .keeping(Snapshots.of(Moved.class, SnapshotPolicy.EXPLICIT));
     store.handle(stream, home, new Moved(person, street));
     store.snapshot(stream, home);

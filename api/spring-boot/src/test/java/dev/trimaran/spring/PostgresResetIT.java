@@ -307,7 +307,7 @@ class PostgresResetIT {
           context
               .getBean(TransactionTemplate.class)
               .executeWithoutResult(transaction -> lend(events.store(), "a"));
-          try (var worker = store.worker(reminders())) {
+          try (var worker = store.worker(reminders().fromStart())) {
             for (Duration step : List.of(TERM.minusMillis(1), Duration.ofMillis(1))) {
               context.getBean(ManualClock.class).advance(step);
               while (worker.runOnce(Duration.ZERO)) {}

@@ -50,10 +50,11 @@ final class OwnTransactions {
   }
 
   /** Checks a write in a transaction. That needs no query unless two transactions may be open. */
+  @SuppressWarnings("ReferenceEquality") // A proxy can forward equals to its connection.
   void checkNoOtherHoldsLock(Connection current) throws SQLException {
     Holder holder = last.get();
     Connection previous = holder == null ? null : holder.connection.get();
-    boolean isSameOrEnded = previous != null && (previous.equals(current) || previous.isClosed());
+    boolean isSameOrEnded = previous != null && (previous == current || previous.isClosed());
     if (!isSameOrEnded && holdsLock(current)) {
       throw separateWrite();
     }
