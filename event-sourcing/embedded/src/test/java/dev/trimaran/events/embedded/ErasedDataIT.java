@@ -171,7 +171,7 @@ class ErasedDataIT {
   private void startRetries() throws Exception {
     var failing =
         Projection.named("retry").independentStreams().on(Registered.class, (event, db) -> fail());
-    assertThatThrownBy(() -> catchUp(failing)).hasMessageContaining("has quarantined stream a");
+    catchUp(failing);
     background(() -> projector().retry(projection("retry"), "a"));
     try (var unused = process(store, "backlog", Registered.class, event -> fail())) {
       reason(WorkerAdmin.processes(log), "backlog");

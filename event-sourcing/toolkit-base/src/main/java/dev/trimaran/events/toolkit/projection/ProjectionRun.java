@@ -172,21 +172,11 @@ final class ProjectionRun implements RunningProjection {
           core -> core.handledBefore() > position && !adapter().hasLostHistory,
           Duration.ofNanos(deadline - System.nanoTime()));
       if (position() > position) {
-        requireApplied(position);
-        return true;
+        var reached = new Reached(position(), adapter().quarantined());
+        return reached.obstacle(position, adapter().log()).isEmpty();
       }
       boolean isLate = deadline - System.nanoTime() <= 0;
-      Throwable failure =
-          runner
-              .worker()
-              .query(WorkerCore::failure)
-              .or(() ->
-                  position() < 0
-                      ? Optional.empty()
-                      : adapter().stops.values().stream()
-                          .filter(ProjectionException.class::isInstance)
-                          .findFirst())
-              .orElse(null);
+      Throwable failure = runner.worker().query(WorkerCore::failure).orElse(null);
       switch (failure) {
         case EventLogException e when e.kind() == EventLogException.Kind.UNAVAILABLE -> {}
         case RuntimeException e -> throw e;
@@ -196,22 +186,17 @@ final class ProjectionRun implements RunningProjection {
                 adapter().label() + " cannot continue: " + e.getMessage(), e);
         case null, default -> {}
       }
-      if (isLate) {
+      if (isLate || (failure == null && hasStopped())) {
         return false;
       }
       adapter().waits.sleep(failure == null ? Duration.ZERO : Backoff.FOREVER.pause(++failures));
     }
   }
 
-  private void requireApplied(long position) {
-    ProjectionAdapter adapter = adapter();
-    Quarantined entry =
-        new Reached(position(), adapter.quarantined())
-            .obstacle(position, adapter.log())
-            .orElse(null);
-    if (entry != null) {
-      throw new ProjectionException(QuarantineException.describe(adapter.projection.name(), entry));
-    }
+  /** A stop that was only loaded, and that this tenure has yet to try, has another class. */
+  private boolean hasStopped() {
+    return position() >= 0
+        && adapter().stops.values().stream().anyMatch(ProjectionException.class::isInstance);
   }
 
   /**

@@ -43,10 +43,6 @@ final class Resumption implements ProjectionListener {
         new OwnedProjection(context, generations, projection, OwnedProjection.INLINE, false);
     try (var run = new ProjectionRun(context.log(), restored -> adapter)) {
       var unused = run.await(last, TIMEOUT);
-    } catch (ProjectionException e) {
-      if (adapter.quarantined().isEmpty()) {
-        throw e;
-      }
     }
   }
 

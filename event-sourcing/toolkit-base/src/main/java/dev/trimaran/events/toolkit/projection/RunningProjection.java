@@ -23,9 +23,10 @@ public interface RunningProjection extends AutoCloseable {
    * the timeout is.
    *
    * @param position the position of the event, as returned by its append
-   * @return true if the position was reached, or false if the timeout elapsed first
+   * @return true if the position was reached, or false if the timeout elapsed first. An inline
+   *     projection returns false at once if an event has failed; see {@link #failure}
    * @throws ProjectionException if the projection was started with {@link Projector#inline} and
-   *     cannot apply the event
+   *     cannot continue for another reason
    * @throws EventLogException if the event belongs to this thread's open transaction
    */
   boolean await(long position, Duration timeout) throws InterruptedException;

@@ -100,7 +100,7 @@ class CurrentFormsTest {
   private List<String> run(JsonEvents events, Projection projection) throws Exception {
     try (var running = projector(events).inline(projection);
         Connection db = database.getConnection()) {
-      assertThat(running.await(last, Await.TIMEOUT)).isTrue();
+      assertThat(running.await(last, Await.TIMEOUT)).as(() -> "" + running.failure()).isTrue();
       return Database.query(db, "SELECT line FROM payments ORDER BY n", row -> row.getString(1));
     }
   }

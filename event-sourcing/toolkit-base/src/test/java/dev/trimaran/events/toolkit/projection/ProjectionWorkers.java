@@ -21,13 +21,7 @@ public final class ProjectionWorkers {
     Await.until(
         "the checkpoint passes position " + position,
         () -> {
-          try {
-            var unused = running.await(position, Duration.ofMillis(10));
-          } catch (ProjectionException e) {
-            if (running.position() <= position) {
-              throw e;
-            }
-          }
+          var unused = running.await(position, Duration.ofMillis(10));
           return running.position() > position;
         });
   }

@@ -60,7 +60,8 @@ class StopTest {
   private RunningProjection stopped(boolean inline) throws Exception {
     RunningProjection running = inline ? projector.inline(balances) : projector.async(balances);
     if (inline) {
-      assertThatThrownBy(() -> running.await(last, LONG)).hasMessageContaining("has stopped");
+      assertThat(running.await(last, LONG)).isFalse();
+      assertThat(running.failure()).get().asString().contains("has stopped");
     } else {
       Await.until("the projection stops", () -> running.failure().isPresent());
       assertThat(running.await(1, Duration.ZERO)).isFalse();
@@ -198,7 +199,7 @@ class StopTest {
   private void quarantine() throws InterruptedException {
     try (var running = projector.inline(balances.independentStreams())) {
       assertThat(running.await(last, LONG)).isTrue();
-      assertThatThrownBy(() -> running.await(1, LONG)).hasMessageContaining("customer-ann");
+      assertThat(running.await(1, LONG)).isFalse();
     }
   }
 
