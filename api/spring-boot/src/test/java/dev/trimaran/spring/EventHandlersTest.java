@@ -339,9 +339,8 @@ class EventHandlersTest {
                     ((AppendResult.Written) store.append("a", ExpectedRevision.ANY, List.of(event)))
                         .position();
             assertThat(running.await(append.applyAsLong(new Placed("a")), Await.TIMEOUT)).isTrue();
-            assertThatThrownBy(
-                    () -> running.await(append.applyAsLong(new Paid("a")), Await.TIMEOUT))
-                .hasMessageContaining("no SQL");
+            assertThat(running.await(append.applyAsLong(new Paid("a")), Await.TIMEOUT)).isFalse();
+            assertThat(running.failure()).get().asString().contains("no SQL");
           }
         });
     List<MutableSpan> batches = tagged(spans, "projection", "orders");
