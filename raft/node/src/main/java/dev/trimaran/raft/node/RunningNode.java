@@ -3,6 +3,7 @@ package dev.trimaran.raft.node;
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.Durations;
 import dev.trimaran.base.NodeId;
+import dev.trimaran.base.SharedFuture;
 import dev.trimaran.base.port.World;
 import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.PlantedBug;
@@ -37,11 +38,13 @@ sealed class RunningNode implements RaftNode permits KeptNode {
   private final NodeRuntime runtime;
   private final NodeContext context;
   private final NodeLimits limits;
+  private final SharedFuture<Void> stopped;
 
   RunningNode(NodeRuntime runtime) {
     this.runtime = runtime;
     this.context = runtime.context();
     this.limits = context.config().limits();
+    this.stopped = new SharedFuture<>(runtime.stopped());
   }
 
   /** Starts a node from the state on its disk. */
@@ -206,7 +209,7 @@ sealed class RunningNode implements RaftNode permits KeptNode {
 
   @Override
   public CompletableFuture<Void> stopped() {
-    return runtime.stopped().copy();
+    return stopped.get();
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.trimaran.raft.node.membership;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.base.SharedFuture;
 import dev.trimaran.base.port.World;
 import dev.trimaran.raft.node.member.list.ListState;
 import dev.trimaran.raft.node.model.ClusterMember;
@@ -47,6 +48,8 @@ public final class MemberRuntime {
   private final Queue<CompletableFuture<?>> pending = new ConcurrentLinkedQueue<>();
   private final CompletableFuture<Void> removed = new CompletableFuture<>();
   private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+  private final SharedFuture<Void> sharedRemoved = new SharedFuture<>(removed);
+  private final SharedFuture<Void> sharedStopped = new SharedFuture<>(stopped);
 
   /** The newest list that this node has seen. Its version never decreases, even during replay. */
   private volatile MemberList list;
@@ -168,11 +171,11 @@ public final class MemberRuntime {
   }
 
   public CompletableFuture<Void> removed() {
-    return removed.copy();
+    return sharedRemoved.get();
   }
 
   public CompletableFuture<Void> stopped() {
-    return stopped.copy();
+    return sharedStopped.get();
   }
 
   /** Runs a request on the loop. The request receives the future that the caller gets. */
