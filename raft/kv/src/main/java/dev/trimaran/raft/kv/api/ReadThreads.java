@@ -42,7 +42,7 @@ final class ReadThreads {
     if (mayReturnManyKeys(range)) {
       return Thread::startVirtualThread;
     }
-    return hasManyKeys(range.getKey(), range.getRangeEnd()) ? this::startScan : Runnable::run;
+    return hasManyKeys(range) ? this::startScan : Runnable::run;
   }
 
   /** Returns the executor for a transaction whose operations are all ranges. */
@@ -54,11 +54,11 @@ final class ReadThreads {
         if (mayReturnManyKeys(range)) {
           return Thread::startVirtualThread;
         }
-        isLongScan = isLongScan || hasManyKeys(range.getKey(), range.getRangeEnd());
+        isLongScan = isLongScan || hasManyKeys(range);
       }
     }
     for (Compare compare : txn.getCompareList()) {
-      isLongScan = isLongScan || hasManyKeys(compare.getKey(), compare.getRangeEnd());
+      isLongScan = isLongScan || hasManyKeys(compare.getKey(), compare.getRangeEnd(), 0);
     }
     return isLongScan ? this::startScan : Runnable::run;
   }
@@ -69,9 +69,13 @@ final class ReadThreads {
         && (range.getLimit() <= 0 || range.getLimit() > MAX_SHORT_RESULT_KEYS);
   }
 
-  private boolean hasManyKeys(ByteString key, ByteString rangeEnd) {
+  private boolean hasManyKeys(RangeRequest range) {
+    return hasManyKeys(range.getKey(), range.getRangeEnd(), range.getRevision());
+  }
+
+  private boolean hasManyKeys(ByteString key, ByteString rangeEnd, long revision) {
     return !rangeEnd.isEmpty()
-        && reader.hasMoreKeysThan(Ranges.span(key, rangeEnd), MAX_SHORT_SCAN_KEYS);
+        && reader.hasMoreKeysThan(Ranges.span(key, rangeEnd), revision, MAX_SHORT_SCAN_KEYS);
   }
 
   private void startScan(Runnable read) {

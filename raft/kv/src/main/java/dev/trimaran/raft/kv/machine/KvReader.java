@@ -104,8 +104,8 @@ public final class KvReader {
   }
 
   /** See {@link MvccStore#hasMoreKeysThan}. */
-  public boolean hasMoreKeysThan(KeySpan span, int limit) {
-    return store.hasMoreKeysThan(span, limit);
+  public boolean hasMoreKeysThan(KeySpan span, long revision, int limit) {
+    return store.hasMoreKeysThan(span, revision, limit);
   }
 
   public KvCounters counters() {

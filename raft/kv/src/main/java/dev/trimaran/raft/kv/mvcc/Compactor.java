@@ -25,6 +25,7 @@ final class Compactor {
   private final ConcurrentNavigableMap<byte[], Version> index;
   private final RevisionLog log;
   private final StoreSize size;
+  private final DeletedRanges deleted;
   private volatile long completedRevision = -1;
 
   /**
@@ -38,10 +39,15 @@ final class Compactor {
 
   private long tombstoneRevision;
 
-  Compactor(ConcurrentNavigableMap<byte[], Version> index, RevisionLog log, StoreSize size) {
+  Compactor(
+      ConcurrentNavigableMap<byte[], Version> index,
+      RevisionLog log,
+      StoreSize size,
+      DeletedRanges deleted) {
     this.index = index;
     this.log = log;
     this.size = size;
+    this.deleted = deleted;
   }
 
   void reset() {
@@ -119,6 +125,7 @@ final class Compactor {
       }
       if (after == null) {
         index.remove(key, Objects.requireNonNull(newest));
+        deleted.onRemoved(key);
         size.addOverhead(-StoreSize.paddingBytes(key));
       } else {
         after.dropPrevious();

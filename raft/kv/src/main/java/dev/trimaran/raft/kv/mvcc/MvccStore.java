@@ -45,7 +45,8 @@ public final class MvccStore {
   private final AtomicLong liveKeys = new AtomicLong();
   private final KvCounters counters = new KvCounters();
   private final Pins pins = new Pins();
-  private final Compactor compactor = new Compactor(index, log, size);
+  private final DeletedRanges deleted = new DeletedRanges(index, log);
+  private final Compactor compactor = new Compactor(index, log, size, deleted);
 
   /**
    * The latest revision that the writer has created. It is ahead of {@link #published} while a
@@ -158,7 +159,7 @@ public final class MvccStore {
     int visited = 0;
     Pins.Pin pin = null;
     try {
-      for (Version newest : span.within(index).values()) {
+      for (Version newest : deleted.candidates(span, revision)) {
         if (++visited % SCAN_SLICE_KEYS == 0) {
           pin = pin == null ? pins.add(revision) : pin;
           yieldToCompaction();
@@ -176,11 +177,12 @@ public final class MvccStore {
   }
 
   /**
-   * Visits the keys in {@code span} like {@link #scan}, but also visits the tombstones of deleted
-   * keys. The read lock is held throughout, so the visitor must end the scan soon.
+   * Visits the keys in {@code span} like {@link #scan}, but also visits the tombstones that the
+   * scan examines, which always include the span's first key. The read lock is held throughout, so
+   * the visitor must end the scan soon.
    */
   public void scanWithTombstones(KeySpan span, long revision, Visitor visitor) {
-    for (Version newest : span.within(index).values()) {
+    for (Version newest : deleted.candidates(span, revision)) {
       Version version = Version.atOrBefore(newest, revision);
       if (version != null && !visitor.visit(version)) {
         return;
@@ -189,15 +191,18 @@ public final class MvccStore {
   }
 
   /**
-   * Returns whether a scan would examine more than {@code limit} keys, including deleted keys. This
-   * takes no lock.
+   * Returns whether a scan would examine more than {@code limit} keys, including deleted keys.
+   *
+   * @param revision the revision of the scan, or 0 for the current revision
    */
-  public boolean hasMoreKeysThan(KeySpan span, int limit) {
-    Iterator<byte[]> keys = span.within(index).keySet().iterator();
-    for (int skipped = 0; skipped < limit && keys.hasNext(); skipped++) {
-      keys.next();
-    }
-    return keys.hasNext();
+  public boolean hasMoreKeysThan(KeySpan span, long revision, int limit) {
+    return read(now -> {
+      Iterator<Version> keys = deleted.candidates(span, revision > 0 ? revision : now).iterator();
+      for (int skipped = 0; skipped < limit && keys.hasNext(); skipped++) {
+        keys.next();
+      }
+      return keys.hasNext();
+    });
   }
 
   /**
@@ -367,6 +372,7 @@ public final class MvccStore {
   public void clear() {
     restoreCount++;
     index.clear();
+    deleted.clear();
     log.dropBefore(log.end());
     compactor.reset();
     size.clear();
@@ -402,6 +408,7 @@ public final class MvccStore {
     }
     all.sort(Version.BY_REVISION);
     all.forEach(log::append);
+    recordDeletions(all.size());
     publish();
   }
 
@@ -424,6 +431,19 @@ public final class MvccStore {
     boolean existed = before != null && !before.isTombstone();
     if (existed == version.isTombstone()) {
       liveKeys.addAndGet(existed ? -1 : 1);
+    }
+    if (!existed && !version.isTombstone()) {
+      deleted.onCreated(version.key());
+    }
+  }
+
+  /** Lets scans skip the keys that the latest {@code changes} have deleted. */
+  void recordDeletions(int changes) {
+    for (long position = log.end() - changes; position < log.end(); position++) {
+      Version change = log.get(position);
+      if (change.isTombstone()) {
+        deleted.add(change.key());
+      }
     }
   }
 

@@ -14,6 +14,7 @@ public final class WriteTransaction implements AutoCloseable {
   private final MvccStore store;
   private final long main;
   private int changes;
+  private boolean hasDeletions;
 
   WriteTransaction(MvccStore store, long main) {
     this.store = store;
@@ -61,10 +62,14 @@ public final class WriteTransaction implements AutoCloseable {
   public void delete(Version live) {
     var at = new Revision(main, changes++);
     store.add(Version.of(live.key(), null, at, Lineage.TOMBSTONE, live));
+    hasDeletions = true;
   }
 
   @Override
   public void close() {
+    if (hasDeletions) {
+      store.recordDeletions(changes);
+    }
     if (changes > 0) {
       store.finishRevision(main);
     }

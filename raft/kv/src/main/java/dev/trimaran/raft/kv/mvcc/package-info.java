@@ -13,6 +13,9 @@
  * versions. A reader therefore always sees whole transactions, and readers and the writer never
  * wait for each other.
  *
+ * <p>A deleted key stays in the index until it is compacted. {@code DeletedRanges} lets scans skip
+ * such keys, so that the cost of a range does not depend on how many keys it once had.
+ *
  * <p>After a compaction at revision {@code r}, reads at earlier revisions are rejected. The
  * versions that are no longer readable are freed later, a few at a time, while no reader holds the
  * store's lock. A long-running read can protect the versions that it needs with a {@link

@@ -54,11 +54,13 @@ class ReadThreadsTest {
   }
 
   @Test
-  void deletedKeysCountTowardTheLengthOfAScan() {
+  void deletedKeysCountOnlyAtARevisionThatHasThem() {
     var all = DeleteRangeRequest.newBuilder().setKey(key(0)).setRangeEnd(key(MANY));
     node.propose(KvCommand.deleteRange(all.build())).join();
 
-    assertThat(isInline(range(MANY).setLimit(1))).isFalse();
+    assertThat(isInline(range(MANY).setLimit(1))).isTrue();
+    long before = machine.reader().revision() - 1;
+    assertThat(isInline(range(MANY).setLimit(1).setRevision(before))).isFalse();
   }
 
   private boolean isInline(RangeRequest.Builder range) {

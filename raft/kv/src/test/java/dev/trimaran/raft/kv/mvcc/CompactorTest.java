@@ -35,7 +35,7 @@ class CompactorTest {
     long allBytes = size.bytes();
     comparisons.set(0);
 
-    var compactor = new Compactor(index, log, size);
+    var compactor = new Compactor(index, log, size, new DeletedRanges(index, log));
     while (compactor.hasPendingWork(3 * KEYS)) {
       compactor.compact(3 * KEYS, 7);
     }
