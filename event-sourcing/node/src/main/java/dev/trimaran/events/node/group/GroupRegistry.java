@@ -7,8 +7,10 @@ import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamAppend;
 import dev.trimaran.events.core.model.StreamMetadata;
 import dev.trimaran.events.core.model.StreamNames;
+import dev.trimaran.events.node.model.EventReader;
 import dev.trimaran.events.node.model.OlderMemberException;
 import dev.trimaran.events.node.model.StoreFullException;
+import dev.trimaran.events.node.write.Truncation;
 import dev.trimaran.raft.node.RaftException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -18,6 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The definitions of all consumer groups. They are stored together in the last event of {@code
@@ -26,11 +30,16 @@ import java.util.concurrent.CompletionException;
  */
 final class GroupRegistry {
 
+  private static final Logger LOG = LoggerFactory.getLogger(GroupRegistry.class);
+
   static final String STREAM = "$persistentSubscriptionConfig";
   private static final String TYPE = "$PersistentConfig";
 
   /** How many checkpoints of a group are kept. */
   private static final int RETAINED_CHECKPOINTS = 2;
+
+  /** How many lists of all groups are kept, as in KurrentDB. */
+  private static final int RETAINED_LISTS = 2;
 
   private final GroupContext context;
   private final Map<String, GroupDefinition> definitions = new TreeMap<>();
@@ -192,5 +201,24 @@ final class GroupRegistry {
     expectedRevision = ExpectedRevision.exactly(written.written().getFirst().last());
     definitions.clear();
     definitions.putAll(changed);
+    discardOldLists();
+  }
+
+  /**
+   * Limits the length of the stream, so that a scavenge can remove the outdated lists. If this
+   * fails, the next change or the next leader tries again.
+   */
+  void discardOldLists() {
+    try {
+      EventReader reader = context.reader();
+      if (reader.state(STREAM).revision() >= RETAINED_LISTS
+          && reader.metadata(STREAM).maxCount() == 0) {
+        StreamAppend limit =
+            new Truncation(reader, context.randomness()).toMaxCount(STREAM, RETAINED_LISTS);
+        context.writer().write(context.append(List.of(limit))).join();
+      }
+    } catch (IOException | CompletionException | IllegalArgumentException e) {
+      LOG.debug("could not set the $maxCount of {}", STREAM, e);
+    }
   }
 }

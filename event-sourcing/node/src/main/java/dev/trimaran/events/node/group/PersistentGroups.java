@@ -168,6 +168,7 @@ public final class PersistentGroups implements AutoCloseable {
       context.barrier().reached().get(CATCH_UP_TIMEOUT_MS, TimeUnit.MILLISECONDS);
       GroupRegistry newRegistry = new GroupRegistry(context);
       newRegistry.all().forEach(this::startGroup);
+      newRegistry.discardOldLists();
       registry = newRegistry;
       idleMemory.set(newRegistry.all().stream().mapToLong(GroupMemory::idleBytes).sum());
       term = leaderTerm;

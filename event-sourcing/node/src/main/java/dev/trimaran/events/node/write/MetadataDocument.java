@@ -88,8 +88,35 @@ public final class MetadataDocument {
 
   /** Returns the repaired metadata with {@code $tb} (truncate before) set to the given revision. */
   static byte[] withTruncateBefore(byte[] data, long revision) {
-    ReadMeter.reserve(4L * data.length); // the new text, its bytes, and the command
-    return JSON.writeValueAsString(ofStream(data).repaired.put("$tb", revision)).getBytes(UTF_8);
+    return with(ofStream(data).repaired, "$tb", revision, data.length);
+  }
+
+  /** Returns the repaired metadata with {@code $maxCount} set. */
+  static byte[] withMaxCount(byte[] data, long count) {
+    return with(ofStream(data).repaired, "$maxCount", count, data.length);
+  }
+
+  /** Returns a client's JSON object with another {@code $tb}, and without any repair. */
+  static byte[] replaceTruncateBefore(byte[] object, long revision) {
+    return with((ObjectNode) parse(object), "$tb", revision, object.length);
+  }
+
+  private static byte[] with(ObjectNode document, String field, long value, int bytes) {
+    ReadMeter.reserve(4L * bytes); // the new text, its bytes, and the command
+    return JSON.writeValueAsString(document.put(field, value)).getBytes(UTF_8);
+  }
+
+  /** Returns whether {@code $tb} marks a deletion, but a client has rounded it to a double. */
+  static boolean hasRoundedDeletion(byte[] data) {
+    JsonNode value = parse(data).path("$tb");
+    return !isLong(value) && value.doubleValue(0) == (double) StreamMetadata.DELETED;
+  }
+
+  /** Returns whether metadata has fields besides {@code $tb}, and differs from its predecessor. */
+  static boolean isEdit(byte[] data, byte[] previous) {
+    return parse(data) instanceof ObjectNode object
+        && object.size() > 1
+        && !object.equals(parse(previous));
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.trimaran.events.node.write;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.base.Checks;
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.events.core.codec.MetadataJson;
 import dev.trimaran.events.core.model.CommandResult;
@@ -137,6 +138,51 @@ public final class Truncation {
   }
 
   /**
+   * Replaces the {@code $tb} of a deletion that a client has merely copied from the stream's
+   * metadata. This method blocks while it reads the current metadata.
+   *
+   * <p>The stored document shows a deletion while the stream is deleted, and also after an append
+   * that was not amended has recreated the stream. Writing that document back must not delete the
+   * new events. JavaScript also rounds the value, which is then not a 64-bit integer.
+   *
+   * @param index the write that replaces the stream's metadata
+   * @throws IllegalArgumentException if the write could be either a copy or a new deletion
+   */
+  void replaceCopiedDeletion(String stream, List<StreamAppend> writes, int index)
+      throws IOException {
+    // A request to delete a stream always checks the stream's revision.
+    if (writes.stream()
+        .anyMatch(write -> write.stream().equals(stream) && write.events().isEmpty())) {
+      return;
+    }
+    ProposedEvent event = writes.get(index).events().getLast();
+    boolean isExact = MetadataJson.read(event.data()).truncateBefore() == StreamMetadata.DELETED;
+    LatestMetadata latest = latest(stream);
+    boolean mayBeCopy =
+        isExact
+            ? latest.deletedBefore() == StreamMetadata.DELETED
+            : latest.deletedBefore() > 0 && MetadataDocument.hasRoundedDeletion(event.data());
+    if (!mayBeCopy) {
+      return;
+    }
+    long current = reader.metadata(stream).truncateBefore();
+    boolean isDeleted = current == StreamMetadata.DELETED;
+    if (isExact && !MetadataDocument.isEdit(event.data(), latest.document)) {
+      Checks.argument(
+          isDeleted,
+          "cannot append to "
+              + latest.stream
+              + ": the stream has been recreated, and this $tb would"
+              + " delete its new events; set $tb to "
+              + current
+              + " to keep them, or delete the stream");
+      return;
+    }
+    byte[] document = MetadataDocument.replaceTruncateBefore(event.data(), isDeleted ? 0 : current);
+    writes.set(index, withLast(writes.get(index), event.contentType(), document, event.metadata()));
+  }
+
+  /**
    * Amends the writes of a command so that the deleted events of a stream stay hidden. This method
    * blocks while it reads the current metadata.
    *
@@ -178,18 +224,17 @@ public final class Truncation {
       return;
     }
     // KurrentDB adds no event here, so clients expect their own event to be the last.
-    List<ProposedEvent> events = new ArrayList<>(write.events());
-    events.set(
-        events.size() - 1,
-        new ProposedEvent(
-            event.id(),
-            event.type(),
-            ContentType.JSON,
-            document,
-            truncatedFrom(min),
-            event.tags()));
-    writes.set(index, new StreamAppend(write.stream(), write.expected(), events));
+    writes.set(index, withLast(write, ContentType.JSON, document, truncatedFrom(min)));
     writes.add(latest.followedBy(List.of()));
+  }
+
+  /** Returns a write whose last event has other contents. */
+  private static StreamAppend withLast(
+      StreamAppend write, ContentType type, byte[] data, byte[] metadata) {
+    List<ProposedEvent> events = new ArrayList<>(write.events());
+    ProposedEvent last = events.removeLast();
+    events.add(new ProposedEvent(last.id(), last.type(), type, data, metadata, last.tags()));
+    return new StreamAppend(write.stream(), write.expected(), events);
   }
 
   private static byte[] truncatedFrom(long revision) {
@@ -220,6 +265,13 @@ public final class Truncation {
    */
   public StreamAppend before(String stream, long revision) throws IOException {
     return latest(stream).truncated(revision);
+  }
+
+  /** Like {@link #before}, but sets {@code $maxCount}. */
+  public StreamAppend toMaxCount(String stream, long count) throws IOException {
+    LatestMetadata latest = latest(stream);
+    byte[] document = MetadataDocument.withMaxCount(latest.document, count);
+    return latest.followedBy(List.of(newEvent(document, latest.eventMetadata)));
   }
 
   private LatestMetadata latest(String stream) throws IOException {

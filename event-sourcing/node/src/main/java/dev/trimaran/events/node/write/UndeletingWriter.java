@@ -38,6 +38,8 @@ import java.util.stream.Stream;
  *       metadata back would delete the stream again.
  *   <li>Later metadata cannot lower {@code $tb} below that revision; see {@link
  *       Truncation#keepDeleted}.
+ *   <li>An edit of a deleted stream's metadata is not a new deletion; see {@link
+ *       Truncation#replaceCopiedDeletion}.
  *   <li>This node may not have applied a deletion yet. Each amendment therefore expects the
  *       revision of the metadata on which it is based, and is repeated if the metadata has changed.
  * </ul>
@@ -130,12 +132,20 @@ public final class UndeletingWriter implements EventWriter {
   }
 
   private CompletableFuture<CommandResult> amend(
-      EventCommand.Append append, CompletableFuture<Void> submitted, int attempts)
+      EventCommand.Append original, CompletableFuture<Void> submitted, int attempts)
       throws IOException {
+    List<StreamAppend> writes = new ArrayList<>(original.writes());
+    Map<String, Integer> streams = streamsToAmend(original);
+    for (Map.Entry<String, Integer> stream : streams.entrySet()) {
+      if (stream.getValue() >= 0) {
+        truncation.replaceCopiedDeletion(stream.getKey(), writes, stream.getValue());
+      }
+    }
+    var append =
+        new EventCommand.Append(original.created(), List.copyOf(writes), original.condition());
     MetadataRules.check(append); // An amendment would repair malformed metadata.
-    int requested = append.writes().size();
-    List<StreamAppend> writes = new ArrayList<>(append.writes());
-    for (Map.Entry<String, Integer> stream : streamsToAmend(append).entrySet()) {
+    int requested = writes.size();
+    for (Map.Entry<String, Integer> stream : streams.entrySet()) {
       truncation.keepDeleted(stream.getKey(), writes, stream.getValue());
     }
     if (writes.size() == requested) {

@@ -1,12 +1,18 @@
 package dev.trimaran.events.node.api;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.events.client.persistent.ReadReq;
 import dev.trimaran.events.client.persistent.ReadResp;
+import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.EventCommand;
+import dev.trimaran.events.core.model.RecordedEvent;
+import dev.trimaran.events.node.model.EventReader;
 import dev.trimaran.raft.node.RaftException;
+import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -16,6 +22,8 @@ import org.junit.jupiter.api.Test;
 /** Tests restarted and recreated groups, and changes with an unknown outcome. */
 @Tag("slow")
 final class GroupRestartTest extends GroupsCase {
+
+  private static final String LISTS = "$persistentSubscriptionConfig";
 
   @Test
   void aRecreatedGroupCanParkTheSameEventAgain() {
@@ -30,6 +38,35 @@ final class GroupRestartTest extends GroupsCase {
       assertThat(consumer.next().getEvent().getId()).isEqualTo(event.getEvent().getId());
       groups.delete("s");
     }
+  }
+
+  @Test
+  void onlyTheLastTwoListsOfGroupsAreKept() throws IOException {
+    for (int i = 0; i < 3; i++) {
+      groups.create("s", GroupClients.settings());
+      groups.delete("s");
+    }
+    assertThat(lastEvents(LISTS)).hasSize(2);
+  }
+
+  @Test
+  void aNewLeaderDiscardsTheListsOfAnEarlierRelease() throws IOException {
+    for (String stream : List.of("a", "b", "c")) {
+      groups.create(stream, GroupClients.settings());
+    }
+    groups.append("$$" + LISTS, 1, "", "{\"$acl\":{\"$r\":\"ann\"}}");
+    assertThat(lastEvents(LISTS)).hasSize(3);
+
+    groups.calls.restartSubsystem(GroupClients.EMPTY);
+    groups.until("a", info -> true);
+
+    assertThat(lastEvents(LISTS)).hasSize(2);
+    assertThat(lastEvents("$$" + LISTS).getFirst().event().data()).asString(UTF_8).contains("ann");
+  }
+
+  private List<RecordedEvent> lastEvents(String stream) throws IOException {
+    EventReader reader = groups.node.node().reader();
+    return reader.readStream(stream, Long.MAX_VALUE, Direction.BACKWARDS, 10, 1 << 20).events();
   }
 
   @Test

@@ -34,6 +34,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests deleted streams with KurrentDB's Java client. */
 final class KurrentDeletesTest extends KurrentCase {
@@ -94,6 +96,73 @@ final class KurrentDeletesTest extends KurrentCase {
     }
     assertThat(fixture.node.node().reader().state("$$a").revision()).isEqualTo(4);
     assertThat(get(client.getStreamMetadata("a")).getMaxCount()).isEqualTo(100);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"9223372036854775807", "9223372036854776000", "9.223372036854776e18"})
+  void theMetadataOfADeletedStreamCanBeEdited(String marker) {
+    get(fixture.append("a", StreamState.any(), 0, 3));
+    get(client.deleteStream("a"));
+    EventData edit = metadata("{\"$tb\":" + marker + ",\"$maxAge\":86400}");
+    WriteResult first = get(client.appendToStream("$$a", edit));
+    assertThat(get(client.getStreamMetadata("a")).getMaxAge()).isEqualTo(86400);
+    assertThat(get(client.getStreamMetadata("a")).getTruncateBefore()).isEqualTo(3);
+
+    get(fixture.append("a", StreamState.any(), 3, 5));
+    assertThat(get(client.appendToStream("$$a", edit)).getNextExpectedRevision())
+        .isEqualTo(first.getNextExpectedRevision());
+    assertThat(all("a")).containsExactly(3, 4);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"9223372036854775807", "9223372036854776000"})
+  void editingMetadataKeepsTheEventsThatALaggingNodeAppended(String marker) {
+    recreateThroughALaggingNode();
+    get(client.appendToStream("$$a", metadata("{\"$tb\":" + marker + ",\"$maxCount\":9}")));
+    assertThat(all("a")).containsExactly(3);
+    assertThat(get(client.getStreamMetadata("a")).getMaxCount()).isEqualTo(9);
+
+    get(client.appendToStream("$$a", metadata("{\"$tb\":" + Long.MAX_VALUE + "}")));
+    failure(client.readStream("a", ReadStreamOptions.get()), StreamNotFoundException.class);
+  }
+
+  @Test
+  void unchangedMetadataDoesNotDeleteTheEventsThatALaggingNodeAppended() {
+    recreateThroughALaggingNode();
+    StreamMetadata unchanged = get(client.getStreamMetadata("a"));
+    assertThat(failure(client.setStreamMetadata("a", unchanged), StatusRuntimeException.class))
+        .hasMessageContaining("set $tb to 3");
+    assertThat(all("a")).containsExactly(3);
+
+    get(client.deleteStream("a"));
+    failure(client.readStream("a", ReadStreamOptions.get()), StreamNotFoundException.class);
+    get(client.setStreamMetadata("a", unchanged));
+    failure(client.readStream("a", ReadStreamOptions.get()), StreamNotFoundException.class);
+  }
+
+  @Test
+  void aRoundedMarkerIsRejectedForAStreamThatWasNeverDeleted() {
+    get(fixture.append("a", StreamState.any(), 0, 3));
+    EventData rounded = metadata("{\"$tb\":9223372036854776000}");
+    assertThat(failure(client.appendToStream("$$a", rounded), StatusRuntimeException.class))
+        .hasMessageContaining("$tb must be a 64-bit integer");
+  }
+
+  /** The deletion enters the log after the node has checked the append, and before the append. */
+  private void recreateThroughALaggingNode() {
+    get(fixture.append("a", StreamState.any(), 0, 3));
+    fixture.node.writing(writer ->
+        command -> {
+          fixture.node.writing(same -> same);
+          return client.deleteStream("a").thenComposeAsync(deleted -> writer.write(command));
+        });
+    get(fixture.append("a", StreamState.any(), 3, 4));
+    assertThat(all("a")).containsExactly(3);
+    assertThat(get(client.getStreamMetadata("a")).getTruncateBefore()).isEqualTo(Long.MAX_VALUE);
+  }
+
+  private static EventData metadata(String json) {
+    return EventData.builderAsJson("$metadata", json.getBytes(UTF_8)).build();
   }
 
   @Test
