@@ -211,6 +211,8 @@ class SecureClusterIT {
   @Order(2)
   void theKurrentClientWorksWithThePrintedUrl() throws Exception {
     String url = cluster.shell(printed("KURRENTDB_URL") + "; printf %s \"$KURRENTDB_URL\"").out();
+    // Node.js rejects an IP address as the name of a TLS server.
+    assertThat(url).contains("@localhost:").doesNotContain("127.0.0.1");
     KurrentDBClient client = KurrentDBClient.create(KurrentDBConnectionString.parseOrThrow(url));
     KurrentDBClient anonymous =
         KurrentDBClient.create(
@@ -234,6 +236,9 @@ class SecureClusterIT {
     requireProgram("curl");
     String root = cluster.tlsOptions("root");
     String app = cluster.tlsOptions("app");
+    assertThat(cluster.curl(Port.EVENTS, "/gossip", root))
+        .contains("\"httpEndPointIp\":\"localhost\"")
+        .doesNotContain("\"httpEndPointIp\":\"127.0.0.1\"");
     String range = " -d '{\"key\": \"aGVsbG8=\"}'";
     assertThat(cluster.curl(Port.CLIENT, "/v3/kv/range", root + range)).contains("d29ybGQ=");
     assertThat(cluster.curl(Port.CLIENT, "/v3/kv/range", app + range)).endsWith(" 403");

@@ -104,7 +104,8 @@ record UpSummary(
       out.printf("  Redis     %s   (on %s)%n", first.cache(), first.name());
     }
     if (first.eventsPort() != 0) {
-      String events = layout.joinRaftMembers(Member::events);
+      String events =
+          layout.joinRaftMembers(secure.isPresent() ? Member::secureEvents : Member::events);
       String tls =
           cluster.eventsAuthority().orElse(null) instanceof Path authority
               ? "true&tlsCaFile=" + authority

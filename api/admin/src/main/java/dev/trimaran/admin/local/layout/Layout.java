@@ -308,6 +308,14 @@ public record Layout(
       return address(eventsPort);
     }
 
+    /**
+     * Returns the address for event store clients that use TLS. Node.js rejects an IP address as
+     * the name of a TLS server, and every node's certificate includes {@code localhost}.
+     */
+    public String secureEvents() {
+      return host.equals("127.0.0.1") ? "localhost:" + eventsPort : events();
+    }
+
     public String peer() {
       return address(peerPort);
     }

@@ -77,6 +77,9 @@ public final class Spawner {
     boolean isSecure = cluster.credentials().isPresent();
     if (isSecure) {
       command.addAll(new LocalSecurity(cluster).flags(member));
+      if (member.eventsPort() != 0) {
+        command.addAll(List.of("--events-advertise", member.secureEvents()));
+      }
     } else if (!InetAddress.getByName(member.host()).isLoopbackAddress()) {
       command.add("--insecure-bind");
     }

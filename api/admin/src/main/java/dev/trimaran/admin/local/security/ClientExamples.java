@@ -39,7 +39,7 @@ public record ClientExamples(LocalCredentials files, Layout layout) {
               .formatted(
                   LocalCredentials.EVENTS_USER,
                   read(Password.EVENTS),
-                  layout.joinRaftMembers(Member::events),
+                  layout.joinRaftMembers(Member::secureEvents),
                   parameter(files.authority()),
                   parameter(files.certificate()),
                   parameter(files.key())));
