@@ -59,15 +59,14 @@ final class DeletedRanges {
 
   private byte[] firstDeleted(byte[] key) {
     byte[] first = key;
-    for (Version before : index.headMap(key, false).descendingMap().values()) {
-      if (!before.isTombstone()) {
-        break;
-      }
-      Map.Entry<byte[], byte[]> range = containing(before.key());
+    Map.Entry<byte[], Version> before = index.lowerEntry(key);
+    while (before != null && before.getValue().isTombstone()) {
+      Map.Entry<byte[], byte[]> range = containing(before.getKey());
       if (range != null) {
         return range.getKey();
       }
-      first = before.key();
+      first = before.getKey();
+      before = index.lowerEntry(first);
     }
     return first;
   }
