@@ -13,6 +13,7 @@ import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.protocol.reply.ClientBudget;
 import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.core.protocol.session.Session;
+import dev.trimaran.cache.core.store.eviction.Policy;
 import dev.trimaran.cache.core.store.keyspace.MaintainedDatabases;
 import dev.trimaran.cache.core.store.packed.ValueLimits;
 import java.util.Set;
@@ -30,6 +31,12 @@ final class CommandChecks {
       new CommandException("ERR Command not allowed inside a transaction");
   private static final CommandException QUEUE_TOO_LARGE =
       new CommandException("OOM the transaction is larger than 'client-query-buffer-limit' allows");
+
+  /** Follows Redis's text, which clients match as a prefix. */
+  private static final String EVICTION_ADVICE =
+      " To evict keys instead, set maxmemory-policy (--cache-max-memory-policy) to allkeys-s3fifo"
+          + " for any key, or to volatile-lru for keys with a TTL.";
+
   private static final CommandException FORBIDDEN_FOR_MONITOR =
       new CommandException("ERR Replica can't interact with the keyspace");
   private static final long LARGE_BYTES = 64 << 10;
@@ -207,14 +214,16 @@ final class CommandChecks {
               + " limit of that node, or delete keys.");
     }
     long limit = databases.maxBytes();
+    String advice = databases.policy() == Policy.NOEVICTION ? EVICTION_ADVICE : "";
     if (limit > 0 && limit <= databases.heapBudget()) {
-      return CommandErrors.OUT_OF_MEMORY;
+      return new CommandException(CommandErrors.OUT_OF_MEMORY.text() + advice);
     }
     return new CommandException(
         CommandErrors.OUT_OF_MEMORY.text()
             + " The limit is set by the Java heap, which has room for "
             + databases.heapBudget()
-            + " bytes of entries. Increase the heap size (-Xmx).");
+            + " bytes of entries. Increase the heap size (-Xmx)."
+            + advice);
   }
 
   /**

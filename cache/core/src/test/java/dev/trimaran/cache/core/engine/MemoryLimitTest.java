@@ -53,7 +53,9 @@ final class MemoryLimitTest {
     }
     long usedBytes = cache.engine.databases().usedBytes();
     user.run("CONFIG SET maxmemory-policy noeviction maxmemory " + MIB);
-    assertThat(user.run("SET new value")).startsWith("-OOM ");
+    assertThat(user.run("SET new value"))
+        .startsWith("-OOM command not allowed when used memory > 'maxmemory'.")
+        .contains("allkeys-s3fifo", "volatile-lru");
 
     user.run("CONFIG SET maxmemory-policy " + policy);
     assertThat(user.run("SET new value")).isEqualTo("+OK");
