@@ -58,7 +58,7 @@ public enum Setting {
       "store.auto-compaction-retention", "auto-compaction-retention", "0"),
   CACHE_LISTEN("cache.listen", "cache-listen", "127.0.0.1:6379"),
   CACHE_MAX_MEMORY("cache.max-memory", "cache-max-memory", "0"),
-  CACHE_MAX_MEMORY_POLICY("cache.max-memory-policy", "cache-max-memory-policy", "auto"),
+  CACHE_MAX_MEMORY_POLICY("cache.max-memory-policy", "cache-max-memory-policy", "noeviction"),
   CACHE_DATABASES("cache.databases", "cache-databases", "16"),
   CACHE_MAX_CLIENTS("cache.max-clients", "cache-max-clients", "10000"),
   CACHE_TIMEOUT_SECONDS("cache.timeout-seconds", "cache-timeout-seconds", "0"),

@@ -72,7 +72,7 @@ class CacheOperationsIT {
   void aRollingRestartOfFullNodesEvictsNothing(int vnodes) throws Exception {
     String limit = "--cache-max-memory=" + MAX_MEMORY;
     prepare(vnodes);
-    startVoters(limit, "--cache-save=");
+    startVoters(limit, "--cache-save=", "--cache-max-memory-policy=allkeys-s3fifo");
     int keys = 0;
     for (; fullest() < MAX_MEMORY * 0.85; keys += BATCH) {
       write(keys, keys + BATCH, LARGE);
