@@ -113,6 +113,10 @@ class Container:
     def trimaran(self, *words):
         return run(*self.command(["trimaran", *words]))
 
+    def is_denied(self, *words):
+        result = subprocess.run(self.command(["trimaran", *words]), capture_output=True, timeout=TIMEOUT_S)
+        return result.returncode == 6
+
     def redis(self, *words):
         password = self.spec.environment.get("TRIMARAN_CACHE_PASSWORD")
         login = [f"REDISCLI_AUTH={password}"] if password else []
@@ -136,7 +140,8 @@ def kubernetes():
         for kind in ("startupProbe", "livenessProbe", "readinessProbe")
     )
     assert startup == live
-    assert set(re.findall(r"secretKeyRef: .* key: ([\w-]+)", PAGE)) <= SECRETS.keys()
+    sources = (entry.get("valueFrom", {}) for entry in container["env"])
+    assert {each["secretKeyRef"]["key"] for each in sources if "secretKeyRef" in each} == SECRETS.keys()
     for number in range(pods["replicas"] + 1):  # The last pod is added to the running cluster.
         name = f"trimaran-{number}"
         environment = variables(container["env"], {"metadata.name": name, "metadata.namespace": "test"})
@@ -176,12 +181,15 @@ def exercise(containers, hosts):
     third.start()
     for each in (first, second, third):
         until(f"{each.spec.hosts[0]} is ready", lambda: each.passes(each.spec.ready))
-    first.trimaran("kv", "put", "greeting", "hello", "--endpoints", "127.0.0.1:2379")
+    store = ("--endpoints", "127.0.0.1:2379", "--user", "root")
+    first.trimaran("kv", "put", "greeting", "hello", *store)
+    assert first.is_denied("kv", "get", "greeting", "--endpoints", "127.0.0.1:2379")
+    assert first.is_denied("stream", "read", "greetings", "--endpoints", "127.0.0.1:2113")
     assert first.redis("set", "greeting", "hello") == "OK"
     first.stop()
     first.start()
     until("the restarted node is ready", lambda: first.passes(first.spec.ready))
-    assert "hello" in third.trimaran("kv", "get", "greeting", "--endpoints", "127.0.0.1:2379")
+    assert "hello" in third.trimaran("kv", "get", "greeting", *store)
     assert third.redis("get", "greeting") == "hello"
     members = json.load(HTTP.open(f"http://{second.address}:2113/gossip"))["members"]
     assert len(members) == 3, members

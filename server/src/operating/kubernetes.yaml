@@ -8,9 +8,9 @@
 #     --from-literal=admin-password="$(openssl rand -hex 16)"
 #   kubectl apply -f kubernetes.yaml
 #
-# The key-value store and the event store have neither TLS nor authentication here. The
-# NetworkPolicy at the end admits only pods of the same namespace. To enable both, see
-# "TLS and authentication" in docs/operations/containers.md.
+# All three systems require a password. The users are root for the key-value store, admin for the
+# event store, and default for the cache. No port has TLS here, and the NetworkPolicy at the end
+# admits only pods of the same namespace. To enable TLS, see docs/operations/containers.md.
 apiVersion: v1
 kind: Service
 metadata:
@@ -109,6 +109,15 @@ spec:
             - { name: TRIMARAN_CACHE_CLUSTER_ADVERTISE, value: "$(POD_HOST):7001" }
             # Use 1 for an unsharded cluster, or 256 for a sharded one. This cannot be changed later.
             - { name: TRIMARAN_CACHE_SHARDS, value: "1" }
+            - name: TRIMARAN_AUTH_ROOT_PASSWORD
+              valueFrom:
+                secretKeyRef: { name: trimaran, key: root-password }
+            # Lets `kubectl exec` run commands with --user root.
+            - { name: TRIMARAN_KV_PASSWORD, value: "$(TRIMARAN_AUTH_ROOT_PASSWORD)" }
+            - { name: TRIMARAN_EVENTS_AUTHENTICATION, value: "on" }
+            - name: TRIMARAN_EVENTS_ADMIN_PASSWORD
+              valueFrom:
+                secretKeyRef: { name: trimaran, key: admin-password }
             - name: TRIMARAN_CACHE_PASSWORD
               valueFrom:
                 secretKeyRef: { name: trimaran, key: cache-password }
