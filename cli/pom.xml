@@ -130,12 +130,6 @@
   </dependencies>
 
   <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-        <filtering>true</filtering>
-      </resource>
-    </resources>
     <plugins>
       <!-- Writes the class path to a file, for the launcher and the distribution archive. -->
       <plugin>

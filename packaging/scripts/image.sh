@@ -104,7 +104,7 @@ fill_system() {
   echo 'root:x:0:' >"$system/etc/group"
   echo 'hosts: files dns' >"$system/etc/nsswitch.conf"
   name_sources
-  for place in $image_data bitnami/etcd/data bitnami/redis/data; do
+  for place in $image_data bitnami/etcd/data bitnami/redis/data bitnami/valkey/data; do
     mkdir -p "$stage/data/$place"
   done
   chmod -R g+w "$stage/data"

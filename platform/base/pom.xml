@@ -16,6 +16,15 @@
     <javadoc.sources>base.(port.|tls.|value.)?[A-Za-z0-9-]+|base.hosting.DirectPort|base.memory.(Holder|Memory(Account|Guard|Plan|Pool)|Purpose|Reservation)</javadoc.sources>
   </properties>
 
+  <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+        <filtering>true</filtering>
+      </resource>
+    </resources>
+  </build>
+
   <profiles>
     <profile>
       <id>tests</id>

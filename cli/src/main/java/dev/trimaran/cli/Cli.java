@@ -1,5 +1,7 @@
 package dev.trimaran.cli;
 
+import dev.trimaran.base.file.HomePaths;
+import dev.trimaran.base.hosting.Release;
 import dev.trimaran.cli.backup.ClusterBackupCommand;
 import dev.trimaran.cli.cache.CacheCommand;
 import dev.trimaran.cli.cert.CertCommand;
@@ -34,6 +36,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -107,7 +110,10 @@ final class Cli {
       return ExitCode.of(error).number();
     });
     command.setParameterExceptionHandler((failure, unused) -> {
-      output.error(UsageErrors.of(failure, List.of(args)));
+      output.error(
+          failure.getCause() instanceof HomePaths.AmbiguousPathException path
+              ? unexpected(path)
+              : UsageErrors.of(failure, List.of(args)));
       return ExitCode.USAGE.number();
     });
     command.setExecutionStrategy(parsed -> {
@@ -172,6 +178,7 @@ final class Cli {
     boolean plain = System.getenv("NO_COLOR") != null || !console.terminal();
     command.setColorScheme(CommandLine.Help.defaultColorScheme(plain ? Ansi.OFF : Ansi.AUTO));
     command.setUsageHelpAutoWidth(true);
+    command.registerConverter(Path.class, HomePaths::of);
     command.setCaseInsensitiveEnumValuesAllowed(true);
     return command;
   }
@@ -195,7 +202,7 @@ final class Cli {
     // An argument that starts with @ is an ordinary key or value, not a file.
     command.setExpandAtFiles(false);
     if (words.contains("-V") || words.contains("--version")) {
-      command.getCommandSpec().version("trimaran " + Main.version());
+      command.getCommandSpec().version("trimaran " + Release.version());
     }
     boolean hasNamedSubcommand =
         subcommands.stream().anyMatch(subcommand -> words.contains(subcommand.name()));
@@ -211,6 +218,9 @@ final class Cli {
   private TrimaranException unexpected(Exception failure) {
     if (failure instanceof InvalidPathException) {
       return UsageErrors.badFileName(String.valueOf(failure.getMessage()));
+    }
+    if (failure instanceof HomePaths.AmbiguousPathException) {
+      return TrimaranException.usage(String.valueOf(failure.getMessage()), "");
     }
     if (System.getenv("TRIMARAN_DEBUG") != null) {
       failure.printStackTrace(console.err());

@@ -1,5 +1,6 @@
 package dev.trimaran.cli;
 
+import dev.trimaran.base.hosting.Release;
 import dev.trimaran.cli.output.ConsoleCommand;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -14,7 +15,7 @@ final class VersionCommand extends ConsoleCommand {
 
   @Override
   public void run() {
-    String version = Main.version();
+    String version = Release.version();
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("version", version);
     data.put("java", Runtime.version().toString());

@@ -29,6 +29,8 @@ class BackupOptionsTest {
     assertFails("backup --to @b --no-store --no-events", 2, "nothing to back up");
     assertFails("backup --to @b --cache-user ann" + ENDPOINTS, 2, "without --cache");
     assertFails("backup --to @b --keys-to @b/keys" + ENDPOINTS, 2, "outside the backup");
+    assertFails("backup --to @b --keys-to @keys --no-keys" + ENDPOINTS, 2, "contradicts");
+    assertFails("backup --verify=~ann/b", 2, "write an absolute path");
   }
 
   @Test

@@ -126,7 +126,7 @@ class BackupUnderLoadIT {
     }
     load.join();
 
-    cluster.attempt("backup --to " + saved).assertFails(4, "includes the cache");
+    cluster.attempt("backup --no-keys --to " + saved).assertFails(4, "includes the cache");
     cluster.run("down --force");
     cluster
         .attempt(backup + " --timeout 5")

@@ -3,6 +3,7 @@ package dev.trimaran.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.admin.local.layout.ClusterDirectory;
+import dev.trimaran.base.hosting.Release;
 import dev.trimaran.client.config.Service;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,7 +65,11 @@ class CacheClusterIT {
     int next = Integer.parseInt(primary.substring(1)) % 3;
     assertServesAllKeys(next);
     assertThat(cluster.run("cache get key:7")).isEqualTo("key:7\n");
-    assertThat(cluster.run("status")).contains("unreachable", "ring: 2 of 3 nodes alive");
+    Invocation status = cluster.attempt("status");
+    assertThat(status.success())
+        .contains("ring: 2 of 3 nodes alive", " " + Release.version() + " ")
+        .containsPattern(primary + " .* unreachable");
+    assertThat(status.err()).contains("other nodes respond").doesNotContain("start a cluster");
 
     // A rejected "up" command does not cancel the node's pending restart.
     assertThat(cluster.attempt("up --chaos").err()).contains("--chaos");

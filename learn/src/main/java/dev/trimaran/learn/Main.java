@@ -3,11 +3,13 @@ package dev.trimaran.learn;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.base.file.CommandLineText;
+import dev.trimaran.base.file.HomePaths;
 import dev.trimaran.base.file.Platform;
 import dev.trimaran.learn.project.LearnException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.Arrays;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -61,6 +63,7 @@ public final class Main {
 
   static int run(PrintWriter out, PrintWriter err, String... args) {
     var line = new CommandLine(new Main()).setOut(out).setErr(err).setExpandAtFiles(false);
+    line.registerConverter(Path.class, HomePaths::of);
     line.setExecutionExceptionHandler((failure, unused, unused2) -> {
       boolean expected =
           failure instanceof LearnException || failure instanceof IllegalArgumentException;

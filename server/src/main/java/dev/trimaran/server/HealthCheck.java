@@ -2,6 +2,7 @@ package dev.trimaran.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.base.file.HomePaths;
 import dev.trimaran.base.tls.Tls;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,7 +10,6 @@ import java.io.PrintStream;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -91,11 +91,11 @@ final class HealthCheck {
     String certificate = options.get(CERT);
     String key = options.get(KEY);
     if (certificate != null && key != null) {
-      builder.identity(Path.of(certificate), Path.of(key));
+      builder.identity(HomePaths.of(certificate), HomePaths.of(key));
     } else if (certificate != null || key != null) {
       throw new IllegalArgumentException("a client certificate needs both " + CERT + " and " + KEY);
     }
-    Optional.ofNullable(options.get(CA)).map(Path::of).ifPresent(builder::trust);
+    Optional.ofNullable(options.get(CA)).map(HomePaths::of).ifPresent(builder::trust);
     if (options.containsKey(SKIP_VERIFY)) {
       builder.insecureSkipVerify();
     }

@@ -3,6 +3,7 @@ package dev.trimaran.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.base.file.CommandLineText;
+import dev.trimaran.base.file.HomePaths;
 import dev.trimaran.server.config.ConfigException;
 import dev.trimaran.server.config.ConfigReader;
 import dev.trimaran.server.config.Dialect;
@@ -138,7 +139,7 @@ public final class Main {
       }
       config = ConfigReader.read(resolution);
       forceNewCluster = ConfigReader.forcesNewCluster(resolution);
-    } catch (ConfigException e) {
+    } catch (ConfigException | HomePaths.AmbiguousPathException e) {
       err.println(dialect.command() + ": " + e.getMessage());
       return EXIT_USAGE;
     } catch (InvalidPathException e) {

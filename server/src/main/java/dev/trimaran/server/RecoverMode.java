@@ -1,5 +1,6 @@
 package dev.trimaran.server;
 
+import dev.trimaran.raft.kv.machine.RevisionBump;
 import dev.trimaran.server.config.ConfigException;
 import dev.trimaran.server.config.Dialect;
 import dev.trimaran.server.config.RestoreOptions;
@@ -16,9 +17,9 @@ import org.slf4j.LoggerFactory;
  * The options of {@code trimaran server --recover}.
  *
  * @param confirmed whether to recover after the report
- * @param revisionBump the amount by which to raise the store's revision, or 0 to keep it
+ * @param revisionBump how to raise the store's revision
  */
-record RecoverMode(boolean confirmed, long revisionBump) {
+record RecoverMode(boolean confirmed, RevisionBump revisionBump) {
 
   /**
    * Removes the command's flags from {@code flags}.

@@ -1,5 +1,6 @@
 package dev.trimaran.server;
 
+import dev.trimaran.base.file.HomePaths;
 import dev.trimaran.server.config.ConfigException;
 import dev.trimaran.server.config.Dialect;
 import dev.trimaran.server.config.RestoreOptions;
@@ -41,7 +42,7 @@ sealed interface RestoreMode {
     if (at + 1 == flags.size()) {
       throw new ConfigException("flag " + Events.FLAG + " needs a directory");
     }
-    Path backup = Path.of(flags.get(at + 1));
+    Path backup = HomePaths.of(flags.get(at + 1));
     flags.subList(at, at + 2).clear();
     return Optional.of(new Events(backup));
   }
@@ -55,7 +56,9 @@ sealed interface RestoreMode {
         case Events(Path backup) ->
             out.printf(
                 "restored: %s has all events up to position %s; now start the server without %s%n",
-                config.member().dataDir(), EventRestore.run(config, backup), Events.FLAG);
+                config.member().dataDir(),
+                EventRestore.run(config, backup, note -> out.println("note: " + note)),
+                Events.FLAG);
       }
       return true;
     } catch (IOException e) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.base.NodeId;
 import dev.trimaran.chaos.process.cluster.Port;
+import dev.trimaran.raft.kv.machine.RevisionBump;
 import dev.trimaran.raft.node.Membership;
 import dev.trimaran.raft.node.model.NewMember;
 import dev.trimaran.server.config.ConfigException;
@@ -65,7 +66,7 @@ class ServerRecoveryTest {
 
   private String recover(int node, boolean confirmed) throws IOException {
     List<String> lines = new ArrayList<>();
-    ClusterRecovery.run(cluster.config(node), confirmed, 2_000, lines::add);
+    ClusterRecovery.run(cluster.config(node), confirmed, RevisionBump.by(2_000), lines::add);
     return String.join(" ", lines).replaceAll(" +", " ");
   }
 
@@ -105,7 +106,7 @@ class ServerRecoveryTest {
     List<String> flags = List.of("--data-dir=" + root.resolve("n1"));
     ServerConfig onlyDirectory =
         ConfigReader.read(ResolvedSettings.of(Dialect.TRIMARAN, flags, Map.of()));
-    ClusterRecovery.run(onlyDirectory, true, 2_000, line -> {});
+    ClusterRecovery.run(onlyDirectory, true, RevisionBump.by(2_000), line -> {});
     join(cluster.start(1, "--initial-cluster=").ready());
     join(cluster.start(2).anyStopped());
     assertThat(cluster.node(2).isRemoved()).isTrue();
@@ -201,15 +202,19 @@ class ServerRecoveryTest {
     Files.createDirectory(root.resolve("empty"));
     List<String> lines = new ArrayList<>();
     ClusterRecovery.run(
-        cluster.config(2, "--cache-dir=" + root.resolve("empty")), false, 0, lines::add);
+        cluster.config(2, "--cache-dir=" + root.resolve("empty")),
+        false,
+        RevisionBump.NONE,
+        lines::add);
     assertThat(lines).anyMatch(line -> line.startsWith("- Cache: ALL keys are lost"));
   }
 
   @Test
   void theRevisionBumpIsParsed() {
-    assertThat(mode("--yes")).isEqualTo(new RecoverMode(true, 1_000_000_000));
-    assertThat(mode("--bump-revision", "5")).isEqualTo(new RecoverMode(false, 5));
-    assertThat(mode("--bump-revision=0")).isEqualTo(new RecoverMode(false, 0));
+    assertThat(mode("--yes").confirmed()).isTrue();
+    assertThat(mode().revisionBump().raise(1)).isBetween(1L << 50, 1L << 53);
+    assertThat(mode("--bump-revision", "5")).isEqualTo(new RecoverMode(false, RevisionBump.by(5)));
+    assertThat(mode("--bump-revision=0")).isEqualTo(new RecoverMode(false, RevisionBump.NONE));
     for (String bad : List.of("", "=", "=-1", "=x", "=1000000000000001")) {
       assertThatThrownBy(() -> mode("--bump-revision" + bad))
           .hasMessageContainingAll("--bump-revision", "number");

@@ -1,6 +1,7 @@
 package dev.trimaran.cli.backup;
 
 import dev.trimaran.admin.backup.BackupDirectory;
+import dev.trimaran.admin.backup.BackupKeys;
 import dev.trimaran.admin.format.BackupManifest;
 import dev.trimaran.admin.model.ProgressListener;
 import dev.trimaran.admin.text.ByteSize;
@@ -13,7 +14,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -50,13 +50,7 @@ public final class ClusterBackupCommand extends ConsoleCommand {
       description = "Check the backup in this directory instead of taking one. Needs no cluster.")
   @Nullable Path verify;
 
-  @Option(
-      names = "--keys-to",
-      paramLabel = "FILE",
-      description =
-          "Also export the keys that encrypt personal data to this file, which must be outside the"
-              + " backup.")
-  @Nullable Path keysTo;
+  @Mixin private final KeyOptions keys = new KeyOptions();
 
   @Option(
       names = "--allow-fewer-keys",
@@ -68,34 +62,34 @@ public final class ClusterBackupCommand extends ConsoleCommand {
   @Mixin private final Sources sources = new Sources();
 
   private final Map<String, Object> data = new LinkedHashMap<>();
-  private final List<String> lines = new ArrayList<>();
+  private final StringBuilder text = new StringBuilder();
 
   @Override
   public void run() throws IOException, InterruptedException {
     try (var progress = new ProgressLine(output())) {
       if (to != null && verify == null) {
         backUp(to, progress);
-      } else if (verify != null && to == null && keysTo == null && !allowFewerKeys) {
+      } else if (verify != null
+          && to == null
+          && keys.resolve().equals(BackupKeys.UNDECIDED)
+          && !allowFewerKeys) {
         describe(verify, new BackupDirectory(verify, progress).verify(), "valid");
       } else {
         throw TrimaranException.usage(
-            "either --to or --verify is needed, and --keys-to and --allow-fewer-keys go only with --to",
+            "either --to or --verify is needed, and --keys-to, --no-keys and --allow-fewer-keys go"
+                + " only with --to",
             "take a backup with --to DIRECTORY, or check one with --verify DIRECTORY");
       }
     }
-    output().result(data, out -> lines.forEach(out::println));
+    output().result(data, text.toString());
   }
 
   private void backUp(Path directory, ProgressListener progress)
       throws IOException, InterruptedException {
-    var options = new BackupDirectory.Options(allowFewerKeys, Optional.ofNullable(keysTo));
+    var options = new BackupDirectory.Options(allowFewerKeys, keys.resolve());
     var backup = new BackupDirectory(directory, progress).update(sources.resolve(), options);
     describe(directory, backup, "complete");
-    if (keysTo != null) {
-      long subjects = backup.subjects();
-      data.put("keys", Map.of("file", keysTo.toString(), "subjects", subjects));
-      lines.add(keysTo + " has the keys of " + subjects + " subjects; delete any earlier exports");
-    }
+    text.append(keys.report(backup.subjects(), data));
   }
 
   private void describe(Path directory, BackupDirectory.Summary backup, String state) {
@@ -104,16 +98,27 @@ public final class ClusterBackupCommand extends ConsoleCommand {
     data.put("directory", directory.toString());
     data.put("started", manifest.started().toString());
     data.put("bytes", bytes);
-    lines.add(
-        "%s: %s has everything that was acknowledged before %s (%s)"
+    text.append(
+        "%s: %s has the writes to these systems that were acknowledged before %s (%s)"
             .formatted(state, directory, manifest.started(), ByteSize.text(bytes)));
-    manifest.contents().cacheKeys().ifPresent(keys -> add("cache", "keys", keys));
+    manifest.contents().cacheKeys().ifPresent(count -> add("cache", "keys", count));
     manifest.contents().store().ifPresent(store -> add("store", "revision", store.revision()));
     manifest.contents().eventPosition().ifPresent(position -> add("events", "position", position));
+    text.append(Omission.report(omissions(manifest.contents()), data));
+  }
+
+  private static List<Omission> omissions(BackupManifest.Contents contents) {
+    List<Omission> omitted = new ArrayList<>();
+    if (contents.store().isEmpty()) {
+      omitted.add(Omission.STORE);
+    }
+    omitted.add(contents.cacheKeys().isEmpty() ? Omission.CACHE : Omission.CACHE_SETTINGS);
+    omitted.add(contents.eventPosition().isEmpty() ? Omission.EVENTS : Omission.KEYS);
+    return omitted;
   }
 
   private void add(String system, String measure, long value) {
     data.put(system, Map.of(measure, value));
-    lines.add("  %-7s %-9s %s".formatted(system, measure, value));
+    text.append("\n  %-7s %-9s %s".formatted(system, measure, value));
   }
 }

@@ -52,8 +52,8 @@ public final class RestoreClusterCommand extends ConsoleCommand {
       names = "--bump-revision",
       paramLabel = "N",
       description =
-          "Raise the key-value store's revision by this amount and discard its history (default:"
-              + " 1000000000). 0 keeps the revision and the history.")
+          "Raise the key-value store's revision by this amount and discard its history. 0 keeps"
+              + " both. By default, the revision is raised to the current time in microseconds.")
   @Nullable Long revisionBump;
 
   @Option(

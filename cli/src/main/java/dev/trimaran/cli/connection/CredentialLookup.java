@@ -1,6 +1,7 @@
 package dev.trimaran.cli.connection;
 
 import dev.trimaran.admin.local.layout.ClusterDirectory;
+import dev.trimaran.base.file.HomePaths;
 import dev.trimaran.base.tls.ClientTls;
 import dev.trimaran.base.tls.ClientTls.Identity;
 import dev.trimaran.client.config.Credentials;
@@ -143,7 +144,7 @@ public final class CredentialLookup {
   }
 
   private Optional<Path> file(String variable) {
-    return variable(variable).map(String::strip).filter(name -> !name.isEmpty()).map(Path::of);
+    return variable(variable).map(String::strip).filter(name -> !name.isEmpty()).map(HomePaths::of);
   }
 
   private Optional<String> variable(String name) {

@@ -7,6 +7,12 @@ final class FlagPhrases {
 
   private FlagPhrases() {}
 
+  static String ofRunningCluster(Phrase phrase) {
+    return phrase == Phrase.CHECK_NODES || phrase == Phrase.CHECK_CACHE
+        ? "other nodes respond; check this node, in a local cluster with trimaran ps and trimaran logs"
+        : of(phrase);
+  }
+
   static String of(Phrase phrase) {
     return switch (phrase) {
       case CHECK_NODES ->

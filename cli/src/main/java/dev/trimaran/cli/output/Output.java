@@ -110,7 +110,19 @@ public final class Output {
 
   /** Writes an error to standard error. */
   public void error(TrimaranException failure) {
-    TrimaranException error = Failures.rephrase(failure, FlagPhrases::of);
+    error(failure, false);
+  }
+
+  /**
+   * Writes an error.
+   *
+   * @param isClusterRunning whether other nodes have responded, so that the hint must not advise
+   *     starting a cluster
+   */
+  public void error(TrimaranException failure, boolean isClusterRunning) {
+    TrimaranException error =
+        Failures.rephrase(
+            failure, isClusterRunning ? FlagPhrases::ofRunningCluster : FlagPhrases::of);
     Map<String, Object> body = new LinkedHashMap<>();
     body.put("code", error.code());
     body.put("message", error.message());

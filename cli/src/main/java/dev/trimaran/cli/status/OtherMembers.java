@@ -12,8 +12,10 @@ import dev.trimaran.raft.client.KvClientConfig;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -21,11 +23,11 @@ import java.util.stream.Collectors;
  * The members of a key-value cluster whose status has not been requested, because they are not
  * among the endpoints that the CLI connected to.
  *
- * @param total the number of all members of the cluster, including those that were queried
+ * @param all all members of the cluster by their IDs, including those that were queried
  */
-record OtherMembers(int total, List<Member> members) {
+record OtherMembers(Map<Long, Member> all, List<Member> members) {
 
-  static final OtherMembers NONE = new OtherMembers(0, List.of());
+  static final OtherMembers NONE = new OtherMembers(Map.of(), List.of());
 
   /**
    * A member and its client address. The address is empty if the member has not advertised an
@@ -59,14 +61,27 @@ record OtherMembers(int total, List<Member> members) {
     var client =
         new EtcdClient(
             KvClientConfig.of(reachable).withTimeout(timeout).withoutWaiting(), credentials);
-    List<EtcdMessage> all = client.call(EtcdCall.MEMBERS, new EtcdMessage()).messages("members");
+    Map<Long, Member> all = new LinkedHashMap<>();
+    for (EtcdMessage member :
+        client.call(EtcdCall.MEMBERS, new EtcdMessage()).messages("members")) {
+      all.put(member.number("ID"), new Member(label(member), address(member)));
+    }
     return new OtherMembers(
-        all.size(),
-        all.stream()
-            .filter(member -> !ids.contains(member.number("ID")))
-            .map(member -> new Member(label(member), address(member)))
+        all,
+        all.entrySet().stream()
+            .filter(member -> !ids.contains(member.getKey()))
+            .map(Map.Entry::getValue)
             .filter(member -> !statuses.containsKey(member.address()))
             .toList());
+  }
+
+  /** Returns the name of the member at an endpoint. A silent member is known by its address. */
+  Optional<String> name(String endpoint, EndpointStatus status) {
+    Optional<Member> member =
+        status instanceof EndpointStatus.Answer answer
+            ? Optional.ofNullable(all.get(answer.member()))
+            : all.values().stream().filter(each -> each.address().equals(endpoint)).findFirst();
+    return member.map(Member::name);
   }
 
   /** Returns the member's name, or its ID if the member has never started and so has no name. */
@@ -92,7 +107,7 @@ record OtherMembers(int total, List<Member> members) {
   /** Returns the members that cannot be queried because they have no known address. */
   OtherMembers withoutAddress() {
     return new OtherMembers(
-        total, members.stream().filter(member -> member.address().isEmpty()).toList());
+        all, members.stream().filter(member -> member.address().isEmpty()).toList());
   }
 
   List<Map<String, String>> data() {
@@ -103,7 +118,7 @@ record OtherMembers(int total, List<Member> members) {
 
   String line() {
     return "the cluster has "
-        + total
+        + all.size()
         + " members; not queried: "
         + members.stream().map(Member::toString).collect(Collectors.joining(", "));
   }

@@ -16,6 +16,7 @@ import dev.trimaran.client.failure.TrimaranException.Denied;
 import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.KvException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,9 +31,9 @@ import picocli.CommandLine.Option;
     name = "status",
     description = {
       "Shows the status of each node.",
-      "Prints the leader, term, log index and size of the key-value store. For a"
-          + " cluster started with 'trimaran up', also prints the status of the cache and the"
-          + " event store.",
+      "Prints each node's name and version, and the leader, term, log index and size of the"
+          + " key-value store. For a cluster started with 'trimaran up', also prints the"
+          + " status of the cache and the event store.",
       "With --endpoints, only the given nodes are queried, and the other members are"
           + " listed. The exit code is 0 if at least one node responds.",
       "A cache node's key count includes its replicas. HOLDS counts the shards that the"
@@ -91,7 +92,9 @@ public final class StatusCommand extends ConsoleCommand implements IExitCodeGene
             connection.selection().localAddresses(Service.EVENTS),
             eventCredentials,
             connection.timeout());
-    Map<String, Object> data = data(reports, cache);
+    Map<String, String> versions = versions(reports);
+    Map<String, Object> data = data(reports, others, versions);
+    cache.describe(data);
     if (!events.isEmpty()) {
       data.put("events", events.data());
     }
@@ -102,7 +105,7 @@ public final class StatusCommand extends ConsoleCommand implements IExitCodeGene
         .result(
             data,
             out -> {
-              table(reports).print(out);
+              table(reports, others, versions).print(out);
               cache.print(out);
               if (!events.isEmpty()) {
                 events.print(out);
@@ -112,12 +115,25 @@ public final class StatusCommand extends ConsoleCommand implements IExitCodeGene
       output().info(others.line());
     }
     events.failures().values().forEach(output()::error);
-    cache.errors().forEach(output()::error);
-    return printFailures(reports);
+    boolean hasResponse =
+        reports.values().stream().anyMatch(EndpointStatus.Answer.class::isInstance);
+    cache.errors().forEach(error -> output().error(error, hasResponse));
+    return printFailures(reports, hasResponse);
   }
 
-  private ExitCode printFailures(Map<String, EndpointStatus> reports) {
-    boolean hasResponse = false;
+  /** Returns Trimaran's version for each endpoint that reports it. */
+  private Map<String, String> versions(Map<String, EndpointStatus> reports) {
+    Map<String, String> versions = new HashMap<>();
+    reports.forEach((endpoint, report) -> {
+      if (report instanceof EndpointStatus.Answer) {
+        NodeVersion.of(endpoint, connection.credentials(), connection.timeout())
+            .ifPresent(version -> versions.put(endpoint, version));
+      }
+    });
+    return versions;
+  }
+
+  private ExitCode printFailures(Map<String, EndpointStatus> reports, boolean hasResponse) {
     boolean isDenied = false;
     for (Map.Entry<String, EndpointStatus> report : reports.entrySet()) {
       if (report.getValue() instanceof EndpointStatus.NoAnswer(KvException reason)) {
@@ -132,10 +148,8 @@ public final class StatusCommand extends ConsoleCommand implements IExitCodeGene
             checks.isPresent()
                 ? "check that a majority of the members is running, and see the node's log"
                 : error.hint();
-        output().error(Failures.reword(error, message, hint));
+        output().error(Failures.reword(error, message, hint), hasResponse);
         isDenied |= error instanceof Denied;
-      } else {
-        hasResponse = true;
       }
     }
     if (hasResponse) {
@@ -176,11 +190,15 @@ public final class StatusCommand extends ConsoleCommand implements IExitCodeGene
   }
 
   private static Map<String, Object> data(
-      Map<String, EndpointStatus> reports, CacheStatusReport cache) {
+      Map<String, EndpointStatus> reports, OtherMembers members, Map<String, String> versions) {
     List<Map<String, Object>> nodes = new ArrayList<>();
     reports.forEach((endpoint, report) -> {
       Map<String, Object> node = new LinkedHashMap<>();
       node.put("endpoint", endpoint);
+      members.name(endpoint, report).ifPresent(name -> node.put("name", name));
+      if (versions.containsKey(endpoint)) {
+        node.put("trimaran_version", versions.get(endpoint));
+      }
       switch (report) {
         case EndpointStatus.Answer answer -> describe(node, answer);
         case EndpointStatus.NoAnswer(KvException reason) -> node.put("unreachable", reason.text());
@@ -189,7 +207,6 @@ public final class StatusCommand extends ConsoleCommand implements IExitCodeGene
     });
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("nodes", nodes);
-    cache.describe(data);
     return data;
   }
 
@@ -213,17 +230,29 @@ public final class StatusCommand extends ConsoleCommand implements IExitCodeGene
     return answer.status().flag("isLearner") ? "learner" : "no";
   }
 
-  private static Table table(Map<String, EndpointStatus> reports) {
+  private static Table table(
+      Map<String, EndpointStatus> reports, OtherMembers members, Map<String, String> versions) {
     Table table =
         new Table(
-            "ENDPOINT", "ID", "VERSION", "DB SIZE", "LEADER", "TERM", "INDEX", "APPLIED", "ERRORS");
+            "ENDPOINT",
+            "NAME",
+            "ID",
+            "VERSION",
+            "DB SIZE",
+            "LEADER",
+            "TERM",
+            "INDEX",
+            "APPLIED",
+            "ERRORS");
     reports.forEach((endpoint, report) -> {
+      String name = members.name(endpoint, report).orElse("-");
       switch (report) {
         case EndpointStatus.Answer answer ->
             table.row(
                 endpoint,
+                name,
                 Long.toHexString(answer.member()),
-                answer.status().text("version"),
+                versions.getOrDefault(endpoint, "etcd API " + answer.status().text("version")),
                 ByteSize.text(answer.status().number("dbSize")),
                 leaderColumn(answer),
                 answer.status().number("raftTerm"),
@@ -232,7 +261,7 @@ public final class StatusCommand extends ConsoleCommand implements IExitCodeGene
                 String.join("; ", answer.status().texts("errors")));
         case EndpointStatus.NoAnswer(KvException reason) -> {
           String error = reason.kind() == KvException.Kind.DENIED ? "denied" : "unreachable";
-          table.row(endpoint, "-", "-", "-", "-", "-", "-", "-", error);
+          table.row(endpoint, name, "-", "-", "-", "-", "-", "-", "-", error);
         }
       }
     });

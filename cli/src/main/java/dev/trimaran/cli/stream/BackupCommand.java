@@ -1,6 +1,8 @@
 package dev.trimaran.cli.stream;
 
 import dev.trimaran.admin.backup.EventBackups;
+import dev.trimaran.cli.backup.KeyOptions;
+import dev.trimaran.cli.backup.Omission;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.ProgressLine;
 import java.nio.file.Path;
@@ -30,11 +32,15 @@ final class BackupCommand extends ConsoleCommand {
       description = "Directory to write the backup to.")
   Path directory = Path.of("");
 
+  @Mixin private final KeyOptions keys = new KeyOptions();
+
   @Override
   public void run() throws InterruptedException {
     EventBackups.Summary backup;
     try (var progress = new ProgressLine(output())) {
-      backup = new EventBackups(connection.connect().config()).update(directory, progress);
+      backup =
+          new EventBackups(connection.connect().config())
+              .update(directory, keys.resolve(), progress);
     }
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("directory", directory.toString());
@@ -42,15 +48,19 @@ final class BackupCommand extends ConsoleCommand {
     data.put("lastIndex", backup.lastIndex());
     data.put("bytes", backup.bytes());
     data.put("addedBytes", backup.addedBytes());
+    String omitted = Omission.report(Omission.OF_EVENT_LOG, data);
+    String exported = keys.report(backup.subjects(), data);
     output()
         .result(
             data,
             String.format(
-                Locale.ROOT,
-                "%s has all events up to position %d (%d bytes, %d of them new)",
-                directory,
-                backup.position(),
-                backup.bytes(),
-                backup.addedBytes()));
+                    Locale.ROOT,
+                    "%s has all events up to position %d (%d bytes, %d of them new)",
+                    directory,
+                    backup.position(),
+                    backup.bytes(),
+                    backup.addedBytes())
+                + omitted
+                + exported);
   }
 }

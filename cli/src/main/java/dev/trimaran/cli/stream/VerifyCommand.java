@@ -1,6 +1,7 @@
 package dev.trimaran.cli.stream;
 
 import dev.trimaran.admin.backup.EventBackups;
+import dev.trimaran.cli.backup.Omission;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.events.client.archive.Backup;
 import java.nio.file.Path;
@@ -29,14 +30,16 @@ final class VerifyCommand extends ConsoleCommand {
     data.put("lastIndex", backup.lastIndex());
     data.put("parts", backup.parts());
     data.put("bytes", backup.bytes());
+    String omitted = Omission.report(Omission.OF_EVENT_LOG, data);
     output()
         .result(
             data,
             String.format(
-                Locale.ROOT,
-                "valid: all events up to position %d, %d bytes in %d parts",
-                backup.nextPosition(),
-                backup.bytes(),
-                backup.parts()));
+                    Locale.ROOT,
+                    "valid: all events up to position %d, %d bytes in %d parts",
+                    backup.nextPosition(),
+                    backup.bytes(),
+                    backup.parts())
+                + omitted);
   }
 }

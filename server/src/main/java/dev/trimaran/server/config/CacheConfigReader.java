@@ -43,9 +43,8 @@ final class CacheConfigReader {
       listen.forEach(address -> checkBind(Setting.CACHE_LISTEN, address, tls));
       ring.ifPresent(node -> checkBind(Setting.CACHE_CLUSTER_LISTEN, node.clusterListen(), tls));
     }
-    String directory = settings.text(Setting.CACHE_DIR);
     return new ServerConfig.Cache(
-        directory.isEmpty() ? dataDir.resolve("cache") : Path.of(directory),
+        parser.path(Setting.CACHE_DIR).orElse(dataDir.resolve("cache")),
         new CacheConfig(
             new CacheConfig.Listeners(
                 listen.stream().map(HostPort::resolve).toList(),
@@ -66,8 +65,6 @@ final class CacheConfigReader {
     long limit = parser.bytes(Setting.CACHE_MAX_MEMORY);
     String policy = parser.oneOf(Setting.CACHE_MAX_MEMORY_POLICY, POLICIES);
     if (policy.equals(AUTO)) {
-      // Without a memory limit, use Redis's default policy, noeviction. This policy stays in effect
-      // if a limit is set later with CONFIG SET.
       policy = limit > 0 ? "allkeys-s3fifo" : "noeviction";
     }
     return new CacheConfig.Memory(

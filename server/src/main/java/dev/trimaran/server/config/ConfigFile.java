@@ -1,8 +1,8 @@
 package dev.trimaran.server.config;
 
+import dev.trimaran.base.file.HomePaths;
 import dev.trimaran.base.file.TextInput;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
@@ -32,7 +32,7 @@ final class ConfigFile {
     boolean isJson = path.toLowerCase(Locale.ROOT).endsWith(".json");
     JsonNode root;
     try {
-      root = (isJson ? JSON : TOML).readTree(TextInput.read(Path.of(path)));
+      root = (isJson ? JSON : TOML).readTree(TextInput.read(HomePaths.of(path)));
     } catch (IOException e) {
       throw new ConfigException("cannot read the configuration file: " + e.getMessage());
     } catch (JacksonException e) {

@@ -1,5 +1,6 @@
 package dev.trimaran.server.config;
 
+import dev.trimaran.base.file.HomePaths;
 import dev.trimaran.raft.kv.api.HistoryRetention;
 import dev.trimaran.raft.node.model.ScrubPolicy;
 import dev.trimaran.server.config.HostPort.Scheme;
@@ -93,8 +94,7 @@ public final class ConfigReader {
         new ServerConfig.Cluster(
             members, token(), settings.isGiven(Setting.CLUSTER_TOKEN), start(), join);
     SecurityConfig security = new SecurityConfigReader(settings, parser).read();
-    String text = settings.text(Setting.DATA_DIR);
-    Path dataDir = Path.of(text.isEmpty() ? name + ".trimaran" : text);
+    Path dataDir = parser.path(Setting.DATA_DIR).orElseGet(() -> Path.of(name + ".trimaran"));
     Optional<ServerConfig.Ring> ring = rings.read(name, isVoter ? members : List.of(), dataDir);
     ServerConfig config =
         new ServerConfig(
@@ -409,7 +409,7 @@ public final class ConfigReader {
     List<Path> path =
         Arrays.stream(settings.text(Setting.RAFT_CONSENSUS_PATH).split(File.pathSeparator))
             .filter(place -> !place.isEmpty())
-            .map(Path::of)
+            .map(HomePaths::of)
             .toList();
     return Optional.of(settings.text(Setting.RAFT_CONSENSUS))
         .filter(name -> !name.isEmpty())

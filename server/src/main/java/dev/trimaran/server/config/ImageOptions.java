@@ -22,6 +22,7 @@ final class ImageOptions {
   private static final Set<String> NO = Set.of("no", "false", "0");
 
   private final Map<String, Value> given = new TreeMap<>();
+  private final Map<String, String> conflicts = new TreeMap<>();
   private final Set<String> used = new TreeSet<>();
   private final Map<Setting, Value> settings = new EnumMap<>(Setting.class);
 
@@ -37,6 +38,18 @@ final class ImageOptions {
     environment.forEach((name, text) -> {
       if (name.startsWith(prefix)) {
         put(name.substring(prefix.length()), new Value(text, new SettingSource.Environment(name)));
+      }
+    });
+  }
+
+  /** Adds the variables of two equivalent prefixes, which must agree on each option in use. */
+  void addVariables(Map<String, String> environment, String prefix, String other) {
+    addVariables(environment, prefix);
+    addVariables(environment, other);
+    environment.forEach((name, text) -> {
+      String option = name.startsWith(prefix) ? name.substring(prefix.length()) : "";
+      if (!option.isEmpty() && !environment.getOrDefault(other + option, text).equals(text)) {
+        conflicts.put(normalize(option), name + " and " + other + option);
       }
     });
   }
@@ -81,6 +94,10 @@ final class ImageOptions {
     Optional<Value> first = Optional.empty();
     for (String name : names) {
       used.add(normalize(name));
+      String conflict = conflicts.get(normalize(name));
+      if (conflict != null) {
+        throw new ConfigException(conflict + " have different values; remove one of them");
+      }
       first = first.or(() -> Optional.ofNullable(given.get(normalize(name))));
     }
     return first;

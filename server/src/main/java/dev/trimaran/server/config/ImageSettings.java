@@ -31,27 +31,29 @@ public record ImageSettings(Dialect dialect, ResolvedSettings settings) {
   private static final String ROOT_PASSWORD = "ETCD_ROOT_PASSWORD";
 
   private enum Product {
-    ETCD("ETCD_", NO_AUTHENTICATION, "--[a-z-]+-urls"),
-    REDIS(RedisImage.PREFIX, RedisImage.NO_PASSWORD, RedisImage.TYPICAL_FLAGS),
+    ETCD("--[a-z-]+-urls", "ETCD_", NO_AUTHENTICATION),
+    REDIS(
+        RedisImage.TYPICAL_FLAGS,
+        RedisImage.PREFIX,
+        RedisImage.VALKEY_PREFIX,
+        RedisImage.NO_PASSWORD),
     KURRENTDB(
-        KurrentImage.PREFIX, KurrentImage.OLD_PREFIX, "(?i)--(insecure($|=)|certificate.?file)"),
-    TRIMARAN("TRIMARAN_ROLES", "TRIMARAN_CONFIG", "--roles");
+        "(?i)--(insecure($|=)|certificate.?file)", KurrentImage.PREFIX, KurrentImage.OLD_PREFIX),
+    TRIMARAN("--roles", "TRIMARAN_ROLES", "TRIMARAN_CONFIG");
 
-    private final String variablePrefix;
-    private final String altVariablePrefix;
+    /** Matches the beginning of this product's variables. */
+    private final Pattern variables;
 
     /** Matches the beginning of flags that only this product has. */
     private final Pattern flags;
 
-    Product(String variablePrefix, String altVariablePrefix, String flags) {
+    Product(String flags, String... variablePrefixes) {
       this.flags = Pattern.compile(flags);
-      this.variablePrefix = variablePrefix;
-      this.altVariablePrefix = altVariablePrefix;
+      this.variables = Pattern.compile(String.join("|", variablePrefixes));
     }
 
     boolean hasVariablesIn(Map<String, String> environment) {
-      return environment.keySet().stream()
-          .anyMatch(name -> name.startsWith(variablePrefix) || name.startsWith(altVariablePrefix));
+      return environment.keySet().stream().anyMatch(name -> variables.matcher(name).lookingAt());
     }
   }
 

@@ -9,14 +9,16 @@ import java.util.stream.Stream;
 
 /**
  * Translates the configuration of a Redis container into Trimaran settings. This covers the flags
- * of {@code redis-server} and the environment variables of Bitnami's Redis image and of Redis
- * Stack.
+ * of {@code redis-server} and the environment variables of Bitnami's Redis and Valkey images, of
+ * Valkey's own image and of Redis Stack.
  */
 final class RedisImage {
 
   static final String PREFIX = "REDIS_";
+  static final String VALKEY_PREFIX = "VALKEY_";
   static final String NO_PASSWORD = "ALLOW_EMPTY_PASSWORD";
-  static final List<String> DIRECTORIES = List.of("/data", "/bitnami/redis/data");
+  static final List<String> DIRECTORIES =
+      List.of("/data", "/bitnami/redis/data", "/bitnami/valkey/data");
 
   /**
    * Matches the beginning of common Redis flags, including flags that Trimaran does not support.
@@ -29,7 +31,11 @@ final class RedisImage {
 
   private final ImageOptions options = new ImageOptions();
 
-  private RedisImage() {}
+  private final String prefix;
+
+  private RedisImage(String prefix) {
+    this.prefix = prefix;
+  }
 
   /**
    * Reads the options of a Redis container.
@@ -42,9 +48,10 @@ final class RedisImage {
       List<String> flags,
       Map<String, String> environment,
       ImageVolumes volumes) {
-    var image = new RedisImage();
+    boolean isValkey = environment.keySet().stream().anyMatch(n -> n.startsWith(VALKEY_PREFIX));
+    var image = new RedisImage(isValkey ? VALKEY_PREFIX : PREFIX);
     ImageOptions options = image.options;
-    options.addVariables(environment, PREFIX);
+    options.addVariables(environment, PREFIX, VALKEY_PREFIX);
     String open = environment.get(NO_PASSWORD);
     if (open != null) {
       options.put(NO_PASSWORD, new Value(open, new SettingSource.Environment(NO_PASSWORD)));
@@ -62,7 +69,7 @@ final class RedisImage {
     boolean bitnami =
         words.size() == flags.size()
             && !environment.containsKey("REDIS_ARGS")
-            && (open != null || environment.keySet().stream().anyMatch(n -> n.startsWith(PREFIX)));
+            && (open != null || environment.keySet().stream().anyMatch(RedisImage::isOfBitnami));
     image.configureDirectory(volumes, bitnami, bitnami && words.isEmpty());
     image.configureStorage();
     for (SettingSource unknown : options.unused()) {
@@ -71,6 +78,12 @@ final class RedisImage {
       }
     }
     return options;
+  }
+
+  /** Valkey's own image has a single variable, which therefore does not identify Bitnami's. */
+  private static boolean isOfBitnami(String variable) {
+    return variable.startsWith(PREFIX)
+        || (variable.startsWith(VALKEY_PREFIX) && !variable.equals("VALKEY_EXTRA_FLAGS"));
   }
 
   /**
@@ -86,22 +99,23 @@ final class RedisImage {
 
   private void rejectUnsupported() {
     String cluster = "to run a cache cluster, set TRIMARAN_CACHE_SHARDS";
-    options.reject(cluster, "MASTER_HOST", "NODES", "SENTINEL_HOST");
+    options.reject(cluster, "MASTER_HOST", "PRIMARY_HOST", "NODES", "SENTINEL_HOST");
     Value mode = options.take("REPLICATION_MODE").orElse(null);
-    if (mode != null && !mode.text().equals("master")) {
+    if (mode != null && !mode.text().matches("master|primary")) {
       options.reject(cluster, "REPLICATION_MODE");
     }
     options.reject(
         "define users in the file users.acl in the data directory", "ACLFILE", "DISABLE_COMMANDS");
+    options.reject("pass its settings as flags in " + prefix + "EXTRA_FLAGS", "OVERRIDES_FILE");
     options.reject("provide a key without a password", "TLS_KEY_FILE_PASS");
-    options.reject("set REDIS_TLS_CA_FILE to a single file", "TLS_CA_DIR");
+    options.reject("set " + prefix + "TLS_CA_FILE to a single file", "TLS_CA_DIR");
   }
 
   private void configureAccess() {
     options.set(Setting.ROLES, "cache");
     String port = options.text("6379", "port", "PORT_NUMBER");
     if (options.isOn(false, "TLS_ENABLED")) {
-      port = options.text("6379", "TLS_PORT_NUMBER");
+      port = options.text("6379", "TLS_PORT_NUMBER", "TLS_PORT");
       configureTls();
     } else if (!options.text("0", "tls-port").equals("0")) {
       if (!port.equals("0")) {
@@ -157,7 +171,7 @@ final class RedisImage {
     if (options.take(names).isEmpty()) {
       throw new ConfigException(
           options.isOn(false, "TLS_ENABLED")
-              ? "REDIS_TLS_ENABLED needs " + PREFIX + names[0]
+              ? prefix + "TLS_ENABLED needs " + prefix + names[0]
               : "--tls-port needs --"
                   + names[names.length - 1].toLowerCase(Locale.ROOT).replace('_', '-'));
     }
@@ -167,7 +181,8 @@ final class RedisImage {
   /** Release 0.7.0 used Bitnami's defaults only without flags, and its data keeps its defaults. */
   private void configureDirectory(ImageVolumes volumes, boolean bitnami, boolean wasBitnami) {
     String released = DIRECTORIES.get(wasBitnami ? 1 : 0);
-    String chosen = volumes.choose(released, DIRECTORIES.get(bitnami ? 1 : 0), DIRECTORIES);
+    String chosen =
+        volumes.choose(released, bitnami ? bitnamiDirectory(volumes) : "/data", DIRECTORIES);
     String directory = options.text(chosen, "dir", "DATA_DIR");
     options.set(Setting.CACHE_DIR, directory); // the directory that holds Redis's dump.rdb
     options.set(Setting.DATA_DIR, directory + "/trimaran");
@@ -182,6 +197,14 @@ final class RedisImage {
     options.set(Setting.CACHE_APPEND_ONLY, Boolean.toString(appendOnly));
   }
 
+  /** Releases before 0.9.0 used Redis's directory for Valkey too, and data is never moved. */
+  private String bitnamiDirectory(ImageVolumes volumes) {
+    String redis = DIRECTORIES.get(1);
+    String valkey = DIRECTORIES.get(2);
+    boolean isValkey = prefix.equals(VALKEY_PREFIX) || volumes.hasFile(valkey, ".*");
+    return isValkey && !volumes.hasFile(redis, ".*") ? valkey : redis;
+  }
+
   private void configureStorage() {
     options
         .take("RDB_POLICY")
@@ -192,8 +215,6 @@ final class RedisImage {
     options.copy(Setting.CACHE_SAVE, "save");
     options.copy(Setting.CACHE_APPEND_FSYNC, "appendfsync");
     options.copy(Setting.CACHE_MAX_MEMORY, "maxmemory");
-    // Use Redis's default policy, even if a memory limit is set.
-    options.set(Setting.CACHE_MAX_MEMORY_POLICY, "noeviction");
     options.copy(Setting.CACHE_MAX_MEMORY_POLICY, "maxmemory-policy");
     options.copy(Setting.CACHE_MAX_CLIENTS, "maxclients");
     options.copy(Setting.CACHE_DATABASES, "databases");

@@ -1,7 +1,9 @@
 package dev.trimaran.server.config;
 
-import dev.trimaran.raft.kv.machine.KvCommand;
+import dev.trimaran.base.file.HomePaths;
+import dev.trimaran.raft.kv.machine.RevisionBump;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,13 +13,13 @@ import java.util.Optional;
  * environment variable would apply them to every start.
  *
  * @param source a backup directory or an etcd snapshot
- * @param revisionBump the amount by which to raise the store's revision, or 0 to keep it
+ * @param revisionBump how to raise the store's revision
  * @param keys a file with exported encryption keys
  * @param withoutAuth whether to discard the key-value store's users and roles, and turn its
  *     authentication off
  */
 public record RestoreOptions(
-    Path source, long revisionBump, Optional<Path> keys, boolean withoutAuth) {
+    Path source, RevisionBump revisionBump, Optional<Path> keys, boolean withoutAuth) {
 
   /** The names of the flags, with their help texts. */
   public static final List<Map.Entry<String, String>> HELP =
@@ -29,9 +31,8 @@ public record RestoreOptions(
           Map.entry(
               "bump-revision",
               "With --restore or --recover, raises the key-value store's revision by this amount and discards"
-                  + " its history. 0 keeps both. Default: "
-                  + KvCommand.DEFAULT_REVISION_BUMP
-                  + "."),
+                  + " its history. 0 keeps both. By default, the revision is raised to the current"
+                  + " time in microseconds, so that fencing tokens never repeat."),
           Map.entry(
               "restore-keys",
               "With --restore, also restores the encryption keys from the given file."),
@@ -60,10 +61,7 @@ public record RestoreOptions(
     }
     return Optional.of(
         new RestoreOptions(
-            Path.of(source.get()),
-            bump.isPresent() ? parseBump(bump.get()) : KvCommand.DEFAULT_REVISION_BUMP,
-            keys.map(Path::of),
-            withoutAuth));
+            HomePaths.of(source.get()), parseBump(bump), keys.map(HomePaths::of), withoutAuth));
   }
 
   /**
@@ -72,20 +70,22 @@ public record RestoreOptions(
    *
    * @throws ConfigException if the value is missing or invalid
    */
-  public static long extractBump(List<String> flags) {
-    return take(flags, "--bump-revision", "a number")
-        .map(RestoreOptions::parseBump)
-        .orElse(KvCommand.DEFAULT_REVISION_BUMP);
+  public static RevisionBump extractBump(List<String> flags) {
+    return parseBump(take(flags, "--bump-revision", "a number"));
   }
 
-  private static long parseBump(String text) {
+  private static RevisionBump parseBump(Optional<String> given) {
+    if (given.isEmpty()) {
+      return RevisionBump.at(Instant.now());
+    }
+    String text = given.get();
     long amount = text.matches("[0-9]{1,18}") ? Long.parseLong(text) : -1;
-    if (amount < 0 || amount > KvCommand.MAX_REVISION_BUMP) {
+    if (amount < 0 || amount > RevisionBump.MAX_AMOUNT) {
       throw new ConfigException(
           "--bump-revision must be a whole number from 0 to %s, but is '%s'"
-              .formatted(KvCommand.MAX_REVISION_BUMP, text));
+              .formatted(RevisionBump.MAX_AMOUNT, text));
     }
-    return amount;
+    return RevisionBump.by(amount);
   }
 
   /** Removes {@code name value} or {@code name=value}, and returns the value. */

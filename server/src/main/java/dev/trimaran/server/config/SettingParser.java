@@ -1,6 +1,7 @@
 package dev.trimaran.server.config;
 
 import dev.trimaran.base.file.DurationText;
+import dev.trimaran.base.file.HomePaths;
 import dev.trimaran.base.file.TextInput;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
@@ -55,7 +56,7 @@ final class SettingParser {
   }
 
   Optional<Path> path(Setting setting) {
-    return Optional.of(settings.text(setting)).filter(text -> !text.isEmpty()).map(Path::of);
+    return Optional.of(settings.text(setting)).filter(text -> !text.isEmpty()).map(HomePaths::of);
   }
 
   /** Parses a switch. Like etcd, this accepts Go's spellings. */
@@ -140,7 +141,7 @@ final class SettingParser {
       return text.isEmpty() ? List.of() : List.of(text.split(separator));
     }
     try {
-      List<String> lines = TextInput.lines(Path.of(path));
+      List<String> lines = TextInput.lines(HomePaths.of(path));
       return lines.isEmpty() ? List.of("") : lines;
     } catch (IOException | InvalidPathException e) {
       throw new ConfigException(settings.sourceName(file) + ": " + e.getMessage());
@@ -154,7 +155,7 @@ final class SettingParser {
       return settings.text(given).lines().findFirst().map(String::strip);
     }
     try {
-      return Optional.of(TextInput.passwordLine(Path.of(settings.text(file))).strip());
+      return Optional.of(TextInput.passwordLine(HomePaths.of(settings.text(file))).strip());
     } catch (IOException | InvalidPathException e) {
       throw new ConfigException(settings.sourceName(file) + ": " + e.getMessage());
     }

@@ -5,6 +5,7 @@ import dev.trimaran.cache.cluster.table.TableCommand;
 import dev.trimaran.events.node.EventNodeConfig;
 import dev.trimaran.events.node.vault.Vault;
 import dev.trimaran.raft.kv.machine.KvCommand;
+import dev.trimaran.raft.kv.machine.RevisionBump;
 import dev.trimaran.raft.node.MembershipConfig;
 import dev.trimaran.raft.node.RaftNodeConfig;
 import dev.trimaran.raft.node.model.MemberList;
@@ -49,11 +50,12 @@ public enum OfflineGroup {
    * Returns the commands that keep the group from reusing numbers which the entries lost in a
    * recovery may have issued: revisions, which serve as fencing tokens, and the cache's epochs.
    *
-   * @param revisionBump the amount by which to raise the store's revision, or 0 to keep it
+   * @param revisionBump how to raise the store's revision
    */
-  public List<byte[]> recoveryCommands(NodeIdentity survivor, long revisionBump) {
+  public List<byte[]> recoveryCommands(NodeIdentity survivor, RevisionBump revisionBump) {
     return switch (this) {
-      case KV -> revisionBump == 0 ? List.of() : List.of(KvCommand.raiseRevision(revisionBump));
+      case KV ->
+          revisionBump.amount() == 0 ? List.of() : List.of(KvCommand.raiseRevision(revisionBump));
       case CACHE -> List.of(TableCodec.encode(new TableCommand.Recover(survivor.name())));
       case EVENTS, SUBJECTS, MEMBERS -> List.of();
     };

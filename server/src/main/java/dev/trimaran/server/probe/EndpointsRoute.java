@@ -1,5 +1,6 @@
 package dev.trimaran.server.probe;
 
+import dev.trimaran.base.hosting.Release;
 import dev.trimaran.server.config.HostPort;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.config.ServerConfig.Role;
@@ -23,6 +24,8 @@ public final class EndpointsRoute {
   /** Lets a client check that two ports belong to the same process. It is not a secret. */
   private static final long INCARNATION = System.nanoTime();
 
+  private static final String VERSION = Release.version();
+
   private EndpointsRoute() {}
 
   /** Returns the route for the port of the given role. */
@@ -33,6 +36,7 @@ public final class EndpointsRoute {
   private static String json(ServerConfig config, Role responder) {
     Map<String, Object> fields = new TreeMap<>();
     fields.put("incarnation", Long.toHexString(INCARNATION));
+    fields.put("version", VERSION);
     fields.put("responder", responder.name().toLowerCase(Locale.ROOT));
     for (Role role : config.roles()) {
       fields.put(role.name().toLowerCase(Locale.ROOT), addresses(config, role));

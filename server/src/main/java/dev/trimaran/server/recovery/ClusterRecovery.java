@@ -7,7 +7,7 @@ import dev.trimaran.io.SystemClock;
 import dev.trimaran.io.SystemRandomness;
 import dev.trimaran.io.disk.FileDisk;
 import dev.trimaran.io.loop.ThreadLoops;
-import dev.trimaran.raft.kv.machine.KvCommand;
+import dev.trimaran.raft.kv.machine.RevisionBump;
 import dev.trimaran.raft.node.RaftGroups;
 import dev.trimaran.raft.node.model.ClusterMember;
 import dev.trimaran.raft.node.model.MemberList;
@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -43,9 +44,10 @@ public final class ClusterRecovery {
   private final ServerTls tls;
   private final Path directory;
   private final World world;
-  private final long revisionBump;
+  private final RevisionBump revisionBump;
 
-  private ClusterRecovery(ServerConfig config, ServerTls tls, FileDisk disk, long revisionBump) {
+  private ClusterRecovery(
+      ServerConfig config, ServerTls tls, FileDisk disk, RevisionBump revisionBump) {
     this.config = config;
     this.tls = tls;
     this.revisionBump = revisionBump;
@@ -63,12 +65,12 @@ public final class ClusterRecovery {
    * Implements {@code --recover}.
    *
    * @param confirmed whether to recover. Otherwise this method only reports and checks.
-   * @param revisionBump the amount by which to raise the store's revision, or 0 to keep it
+   * @param revisionBump how to raise the store's revision
    * @param out receives the lines of the report, before anything is changed
    * @throws IOException if the node cannot or must not be recovered; the message suggests a remedy
    */
   public static void run(
-      ServerConfig config, boolean confirmed, long revisionBump, Consumer<String> out)
+      ServerConfig config, boolean confirmed, RevisionBump revisionBump, Consumer<String> out)
       throws IOException {
     Path directory = config.member().dataDir();
     if (!Files.isDirectory(directory)) {
@@ -126,7 +128,7 @@ public final class ClusterRecovery {
             "--force-new-cluster is ignored, because the previous start had it too. Remove the"
                 + " flag. To recover this node again, run 'trimaran server --recover'");
       } else {
-        new ClusterRecovery(config, tls, disk, KvCommand.DEFAULT_REVISION_BUMP).force();
+        new ClusterRecovery(config, tls, disk, RevisionBump.at(Instant.now())).force();
         forced.create();
         unfinished.delete();
       }

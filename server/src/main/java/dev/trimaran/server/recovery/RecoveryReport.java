@@ -1,5 +1,6 @@
 package dev.trimaran.server.recovery;
 
+import dev.trimaran.raft.kv.machine.RevisionBump;
 import dev.trimaran.raft.node.model.ClusterMember;
 import dev.trimaran.raft.node.model.StoredLog;
 import dev.trimaran.server.host.OfflineGroup;
@@ -17,7 +18,7 @@ import java.util.Map;
  * @param cacheLoss the text of {@link CacheLoss}, if the node has the cache's group
  * @param setAside the directories in which healing has kept damaged files
  * @param wasRemoved whether this node has learned of its own removal
- * @param revisionBump the amount by which the store's revision is raised, or 0
+ * @param revisionBump how to raise the store's revision
  */
 record RecoveryReport(
     NodeIdentity node,
@@ -26,7 +27,7 @@ record RecoveryReport(
     String cacheLoss,
     List<Path> setAside,
     boolean wasRemoved,
-    long revisionBump) {
+    RevisionBump revisionBump) {
 
   private static final int LINE_WIDTH = 100;
   private static final String ROW = "%-9s %10s %12s  %s";
@@ -114,16 +115,21 @@ record RecoveryReport(
   }
 
   private String revisionEffect() {
-    if (revisionBump == 0) {
+    if (revisionBump.target() > 0) {
+      return "The revision is raised to the current time in microseconds, so fencing tokens keep"
+          + " growing if this machine's clock is correct. The history is compacted, so watchers"
+          + " must read again.";
+    }
+    if (revisionBump.amount() == 0) {
       return "The revision is not raised, so fencing tokens may repeat and watchers may miss changes.";
     }
     return String.format(
         Locale.ROOT,
         "The revision is raised by %,d and the history is compacted, so watchers must read again."
             + " Fencing tokens repeat if the cluster was further ahead of this node, for example"
-            + " through a restore or recovery that this node missed; then use a larger"
+            + " through a restore or recovery that this node missed; then omit"
             + " --bump-revision.",
-        revisionBump);
+        revisionBump.amount());
   }
 
   /**

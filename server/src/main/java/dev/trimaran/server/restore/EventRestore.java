@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,15 +26,22 @@ public final class EventRestore {
 
   private EventRestore() {}
 
+  /** Like {@link #run(ServerConfig, Path, Consumer)}, but logs the notes. */
+  public static long run(ServerConfig config, Path source) throws IOException {
+    return run(config, source, LOG::warn);
+  }
+
   /**
    * Restores the events from {@code source}.
    *
    * @param config the configuration of the node that will use the directory
+   * @param notes receives a line for anything that the operator must still restore
    * @return the position that the next event will get
    * @throws IOException if the source is corrupt, incomplete or in use, if the data directory is
    *     not empty, or if the disk fails; the message suggests a remedy
    */
-  public static long run(ServerConfig config, Path source) throws IOException {
+  public static long run(ServerConfig config, Path source, Consumer<String> notes)
+      throws IOException {
     if (!config.roles().contains(ServerConfig.Role.EVENTS)) {
       throw new IOException(
           "this node does not have the events role; pass --roles events or --roles kv,events");
@@ -47,7 +55,7 @@ public final class EventRestore {
         position = load(host, config, from);
       }
       DataDirectory.endRestore(directory);
-      from.missingMasterKey(config).ifPresent(LOG::warn);
+      from.missingKeys(config).ifPresent(notes);
       return position;
     }
   }

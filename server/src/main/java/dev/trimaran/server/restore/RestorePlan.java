@@ -12,7 +12,6 @@ import dev.trimaran.raft.kv.backup.EtcdSnapshotReader;
 import dev.trimaran.raft.kv.backup.LoadedSnapshot;
 import dev.trimaran.raft.kv.backup.UnusableAuthException;
 import dev.trimaran.raft.kv.bolt.MalformedFileException;
-import dev.trimaran.raft.kv.machine.KvCommand;
 import dev.trimaran.raft.kv.machine.KvLimits;
 import dev.trimaran.raft.kv.machine.KvReader;
 import dev.trimaran.server.config.RestoreOptions;
@@ -86,7 +85,7 @@ final class RestorePlan implements Closeable {
               .formatted(source, EtcdDirectory.database(source)));
     } else {
       events = RestoreSource.open(source);
-      expectEvents();
+      requireRole(Role.EVENTS, "an event store");
       events.verify();
     }
   }
@@ -99,7 +98,7 @@ final class RestorePlan implements Closeable {
     }
     Backup log = backup.events();
     if (!log.isEmpty()) {
-      expectEvents();
+      requireRole(Role.EVENTS, "an event store");
       events = RestoreSource.of(log);
     }
     if (backup.cache().isPresent() && config.roles().contains(Role.CACHE)) {
@@ -137,8 +136,7 @@ final class RestorePlan implements Closeable {
   }
 
   private void noteUnusedFlags() {
-    boolean hasStoreFlags =
-        options.withoutAuth() || options.revisionBump() != KvCommand.DEFAULT_REVISION_BUMP;
+    boolean hasStoreFlags = options.withoutAuth() || options.revisionBump().target() == 0;
     if (store == null && hasStoreFlags) {
       notes.add(
           "--bump-revision and --restore-without-auth have no effect, because the backup contains no"
@@ -152,15 +150,6 @@ final class RestorePlan implements Closeable {
       throw new IOException(
           "the backup contains %s, but this node does not have the %s role; add %s to --roles"
               .formatted(system, name, name));
-    }
-  }
-
-  private void expectEvents() throws IOException {
-    requireRole(Role.EVENTS, "an event store");
-    if (keys == null && config.events().masterKeys().isPresent()) {
-      notes.add(
-          "no encryption keys were restored, so encrypted events have empty data until you import"
-              + " their keys with: trimaran stream keys --from FILE");
     }
   }
 
@@ -199,7 +188,7 @@ final class RestorePlan implements Closeable {
       notes.add("etcd had raised its CORRUPT alarm, so other members may have had different data");
     }
     KvReader reader = loaded.machine().reader();
-    String raised = options.revisionBump() == 0 ? "" : ", raised to " + reader.revision();
+    String raised = options.revisionBump().amount() == 0 ? "" : ", raised to " + reader.revision();
     contents.add(
         "key-value store: %s keys and %s leases at revision %s%s"
             .formatted(reader.keyCount(), reader.leases().size(), loaded.revision(), raised));

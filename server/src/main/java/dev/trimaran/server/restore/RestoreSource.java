@@ -150,14 +150,20 @@ final class RestoreSource implements EntrySource, Closeable {
     return Bytes.indexOf(entry, SUBJECT_KEY) >= 0 && Bytes.indexOf(entry, ENVELOPE_MAGIC) >= 0;
   }
 
-  /** Returns a warning if the entries that have been read need a master key that the node lacks. */
-  Optional<String> missingMasterKey(ServerConfig config) {
-    return hasEncryptedEvents && config.events().masterKeys().isEmpty()
-        ? Optional.of(
-            "some events are encrypted, and without a master key, reads return their ciphertext;"
-                + " start the node with the original --events-master-key-file, and import the"
-                + " encryption keys with: trimaran stream keys --from FILE")
-        : Optional.empty();
+  /** Returns what the entries that have been read need, if the node did not get their keys. */
+  Optional<String> missingKeys(ServerConfig config) {
+    if (!hasEncryptedEvents) {
+      return Optional.empty();
+    }
+    String effect =
+        config.events().masterKeys().isEmpty()
+            ? "reads return their ciphertext. Start the node with the original"
+                + " --events-master-key-file. Then,"
+            : "they look erased. Start the node. Then,";
+    return Optional.of(
+        "some events are encrypted, but their keys were NOT restored, so "
+            + effect
+            + " before any application reads them, run: trimaran stream keys --from FILE");
   }
 
   /**

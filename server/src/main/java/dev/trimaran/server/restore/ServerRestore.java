@@ -138,7 +138,9 @@ public final class ServerRestore {
       if (plan.events().isPresent()) {
         long position = EventRestore.load(host, config, plan.events().get());
         contents.add("event store: all events up to position " + position);
-        plan.events().get().missingMasterKey(config).ifPresent(plan.notes()::add);
+        if (plan.keys().isEmpty()) {
+          plan.events().get().missingKeys(config).ifPresent(plan.notes()::add);
+        }
       }
     } catch (CompletionException e) {
       throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());

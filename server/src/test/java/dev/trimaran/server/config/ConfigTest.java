@@ -3,6 +3,7 @@ package dev.trimaran.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.base.file.HomePaths;
 import dev.trimaran.cache.core.store.StoreConfig;
 import dev.trimaran.cache.node.model.CacheConfig;
 import dev.trimaran.cache.node.model.SavePoint;
@@ -272,11 +273,18 @@ class ConfigTest {
   }
 
   @Test
-  void aCacheWithAMemoryLimitEvictsByDefault() {
-    assertThat(policy("--cache-max-memory=1gb")).isEqualTo("allkeys-s3fifo");
+  void aMemoryLimitAloneDoesNotEvict() {
+    assertThat(policy("--cache-max-memory=1gb")).isEqualTo("noeviction");
     assertThat(policy()).isEqualTo("noeviction");
-    assertThat(policy("--cache-max-memory=1gb", "--cache-max-memory-policy=noeviction"))
-        .isEqualTo("noeviction");
+    assertThat(policy("--cache-max-memory=1gb", "--cache-max-memory-policy=auto"))
+        .isEqualTo("allkeys-s3fifo");
+  }
+
+  @Test
+  void aTildeInAPathIsTheHomeDirectory() {
+    ServerConfig config = read("--data-dir=~/orders", "--cache-dir=~/cached");
+    assertThat(config.member().dataDir()).isAbsolute().isEqualTo(HomePaths.of("~/orders"));
+    assertThat(config.cache().directory()).isAbsolute().isEqualTo(HomePaths.of("~/cached"));
   }
 
   private static String policy(String... words) {

@@ -79,6 +79,11 @@ class ImageSettingsTest {
           --maxmemory 1mb --protected-mode no|''|CACHE_MAX_MEMORY|1mb
           --save 900 1 --save 60 5|REDIS_PASSWORD=p|CACHE_SAVE|900 1 60 5
           valkey-server --port 7000|REDIS_PASSWORD=p|CACHE_LISTEN|0.0.0.0:7000
+          valkey-server|VALKEY_EXTRA_FLAGS=--requirepass p|CACHE_PASSWORD|p
+          ''|VALKEY_EXTRA_FLAGS=--requirepass p|CACHE_DIR|/data
+          ''|VALKEY_PASSWORD=p;VALKEY_REPLICATION_MODE=primary|CACHE_PASSWORD|p
+          ''|VALKEY_PASSWORD=p;REDIS_PASSWORD=p;VALKEY_URL=a;REDIS_URL=b|CACHE_PASSWORD|p
+          ''|VALKEY_PORT=tcp://10.0.0.1:6379;VALKEY_SERVICE_HOST=h|ROLES|kv
           --insecure|REDIS_PASSWORD=p|ROLES|events
           --name a --listen-client-urls http://127.0.0.1:1|''|NAME|a
           --roles events --insecure-bind|''|ROLES|events
@@ -116,6 +121,10 @@ class ImageSettingsTest {
           ''|REDIS_PASSWORD=hush;REDIS_REPLICATION_MODE=slave|TRIMARAN_CACHE_SHARDS
           ''|REDIS_PASSWORD=hush;REDIS_DISABLE_COMMANDS=FLUSHALL|users.acl
           ''|REDIS_PASSWORD=hush;REDIS_TLS_ENABLED=yes|needs REDIS_TLS_CERT_FILE
+          ''|VALKEY_PASSWORD=hush;VALKEY_TLS_ENABLED=yes|needs VALKEY_TLS_CERT_FILE
+          ''|VALKEY_PASSWORD=hush;VALKEY_PRIMARY_HOST=a|VALKEY_PRIMARY_HOST is not supported
+          ''|VALKEY_PASSWORD=hush;VALKEY_OVERRIDES_FILE=a|VALKEY_EXTRA_FLAGS
+          ''|VALKEY_PASSWORD=hush;REDIS_PASSWORD=hush2|REDIS_PASSWORD and VALKEY_PASSWORD
           ''|KURRENTDB_NODE_PORT=2113|KURRENTDB_INSECURE=true
           --insecure --cluster-size 3 --gossip-seed a:2113|''|list all other nodes as seeds
           """)
@@ -182,6 +191,9 @@ class ImageSettingsTest {
           ''|REDIS_PASSWORD=p|''|''|/bitnami/redis/data|true|not on a volume
           --dir /other|REDIS_PASSWORD=p|/data|other/a|/other|false|/other is not on a volume
           redis-server|REDIS_PASSWORD=p|/bitnami|''|/bitnami/redis/data|false|''
+          ''|VALKEY_PASSWORD=p|/bitnami|''|/bitnami/valkey/data|true|''
+          ''|ALLOW_EMPTY_PASSWORD=yes|/bitnami/valkey/data|''|/bitnami/valkey/data|true|''
+          --port 1|VALKEY_PASSWORD=p|/bitnami|bitnami/redis/data/a|/bitnami/redis/data|true|''
           --port 1|''|/data /bitnami|''|/data|false|''
           ''|ETCD_NAME=a|/bitnami/etcd|''|/bitnami/etcd/data|false|''
           ''|ALLOW_NONE_AUTHENTICATION=yes|/data|''|/data|false|''

@@ -97,6 +97,27 @@ class ServerRestoreTest {
     assertRejected("--restore @store.db --restore-keys @keys", "--events-master-key-file");
   }
 
+  private long restoredRevision(String file) throws IOException {
+    List<String> flags = flags("--restore @" + file);
+    RestoreOptions options = RestoreOptions.extract(flags).orElseThrow();
+    try (RestorePlan plan = RestorePlan.prepare(config(flags), options);
+        OutputStream out = Files.newOutputStream(directory.resolve("restored.db"))) {
+      var reader = plan.store().orElseThrow().machine().reader();
+      out.write(new EtcdSnapshotWriter(reader.capture()).writeDatabase(out));
+      return reader.revision();
+    }
+  }
+
+  @Test
+  void everyRestoreStartsAboveTheEarlierOnesWhicheverBackupItUses() throws IOException {
+    long first = restoredRevision("store.db");
+    long ofItsBackup = restoredRevision("restored.db");
+    long ofTheOldBackup = restoredRevision("store.db");
+
+    assertThat(ofItsBackup).isGreaterThan(first);
+    assertThat(ofTheOldBackup).isGreaterThan(ofItsBackup).isLessThan(1L << 53);
+  }
+
   @Test
   void badBackupsChangeNothing() throws IOException {
     byte[] snapshot = Files.readAllBytes(directory.resolve("store.db"));

@@ -1,5 +1,6 @@
 package dev.trimaran.benchmarks;
 
+import dev.trimaran.base.file.HomePaths;
 import dev.trimaran.benchmarks.cache.cluster.ClusterCommand;
 import dev.trimaran.benchmarks.cache.commands.CommandsCommand;
 import dev.trimaran.benchmarks.events.EventOperationsCommand;
@@ -20,6 +21,7 @@ import dev.trimaran.benchmarks.startup.FirstLockCommand;
 import dev.trimaran.benchmarks.startup.IdleCommand;
 import dev.trimaran.benchmarks.startup.TestClusterCommand;
 import dev.trimaran.benchmarks.startup.UpCommand;
+import java.nio.file.Path;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -71,6 +73,7 @@ public final class Main {
 
   static CommandLine commandLine() {
     CommandLine line = new CommandLine(new Main());
+    line.registerConverter(Path.class, HomePaths::of);
     line.setExecutionExceptionHandler((failure, command, parsed) -> {
       command.getErr().println("trimaran bench: " + failure.getMessage());
       return 1;

@@ -6,12 +6,12 @@ import dev.trimaran.admin.model.ProgressListener;
 import dev.trimaran.admin.model.ProgressListener.Unit;
 import dev.trimaran.client.config.ClusterConfig;
 import dev.trimaran.client.config.Service;
+import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 
 /** A directory that holds one backup of a whole cluster. */
 public final class BackupDirectory {
@@ -21,10 +21,9 @@ public final class BackupDirectory {
    *
    * @param allowsFewerKeys whether to replace the previous backup even if the cache or the
    *     key-value store has lost most of its keys since then
-   * @param keyFile the file to export the encryption keys to, which must be outside the backup
    */
-  public record Options(boolean allowsFewerKeys, Optional<Path> keyFile) {
-    public static final Options DEFAULT = new Options(false, Optional.empty());
+  public record Options(boolean allowsFewerKeys, BackupKeys keys) {
+    public static final Options DEFAULT = new Options(false, BackupKeys.UNDECIDED);
   }
 
   /**
@@ -54,41 +53,19 @@ public final class BackupDirectory {
     if (cluster.services().isEmpty()) {
       throw TrimaranException.usage("there is nothing to back up", "select at least one system");
     }
-    options.keyFile().ifPresent(file -> checkKeyFile(cluster, file));
-    var run = new BackupRun(cluster, directory, progress, options.allowsFewerKeys());
-    ClusterBackup backup = run.run();
-    // The new events need their keys, even if another system has failed.
-    long subjects = options.keyFile().map(file -> exportKeys(cluster, file)).orElse(0L);
-    run.requireComplete();
-    return new Summary(backup.manifest(), backup.bytes(), subjects);
-  }
-
-  private void checkKeyFile(ClusterConfig cluster, Path file) {
-    if (cluster.service(Service.EVENTS).isEmpty()) {
+    ServiceConfig events = cluster.service(Service.EVENTS).orElse(null);
+    if (events != null) {
+      options.keys().check(events, directory);
+    } else if (options.keys().file().isPresent()) {
       throw TrimaranException.usage(
           "--keys-to needs the event store", "remove --keys-to or --no-events");
     }
-    if (file.toAbsolutePath().normalize().startsWith(directory.toAbsolutePath().normalize())) {
-      throw TrimaranException.usage(
-          "--keys-to must be outside the backup; otherwise old copies of the backup would keep"
-              + " erased personal data readable",
-          "choose a file outside " + directory);
-    }
-  }
-
-  private long exportKeys(ClusterConfig cluster, Path file) {
-    progress.status("exporting the encryption keys: ...");
-    String prefix = "the backup in " + directory + " was written, but the keys were not exported: ";
-    try {
-      return new EventBackups(cluster.service(Service.EVENTS).orElseThrow()).saveKeys(file, false);
-    } catch (IOException e) {
-      throw TrimaranException.failed(
-          "BAD_FILE",
-          prefix + Failures.describe(e),
-          "export them with: trimaran stream keys --to FILE");
-    } catch (TrimaranException e) {
-      throw e.withMessage(prefix + e.message());
-    }
+    var run = new BackupRun(cluster, directory, progress, options.allowsFewerKeys());
+    ClusterBackup backup = run.run();
+    // The new events need their keys, even if another system has failed.
+    long subjects = events == null ? 0 : options.keys().export(events, directory);
+    run.requireComplete();
+    return new Summary(backup.manifest(), backup.bytes(), subjects);
   }
 
   /** Compares every file of the backup with its checksum. This needs no cluster. */

@@ -33,7 +33,7 @@ final class BackupRun {
   static final String VERIFYING = "verifying the backup";
   private static final String COPYING_CACHE = "copying the cache";
 
-  /** Half of the amount by which {@code --recover} raises the revision. */
+  /** A larger increase between two backups is taken for the jump of a recovery. */
   private static final long MAX_NEW_REVISIONS = 500_000_000;
 
   /** One step of the backup. */

@@ -1,5 +1,6 @@
 package dev.trimaran.admin.backup;
 
+import dev.trimaran.admin.connection.events.EventClient;
 import dev.trimaran.admin.connection.events.EventConnection;
 import dev.trimaran.admin.format.ClusterBackup;
 import dev.trimaran.admin.model.ProgressListener;
@@ -26,8 +27,10 @@ public final class EventBackups {
    * The result of an update.
    *
    * @param position the position that follows the last event
+   * @param subjects the number of data subjects whose keys the update has exported
    */
-  public record Summary(long position, long lastIndex, long bytes, long addedBytes) {}
+  public record Summary(
+      long position, long lastIndex, long bytes, long addedBytes, long subjects) {}
 
   static final String PHASE = "copying the event log";
 
@@ -40,13 +43,19 @@ public final class EventBackups {
   }
 
   /** Starts, resumes or updates a backup of the event store alone. */
-  public Summary update(Path directory, ProgressListener progress) throws InterruptedException {
+  public Summary update(Path directory, BackupKeys keys, ProgressListener progress)
+      throws InterruptedException {
     try {
+      keys.check(connection.config(), directory);
       Backup before = Backup.open(directory);
       long position = append(before, progress);
       Backup after = Backup.open(directory);
       return new Summary(
-          position, after.lastIndex(), after.bytes(), after.bytes() - before.bytes());
+          position,
+          after.lastIndex(),
+          after.bytes(),
+          after.bytes() - before.bytes(),
+          keys.export(connection.config(), directory));
     } catch (IOException e) {
       throw TrimaranException.failed("NO_BACKUP", Failures.describe(e), "");
     }
@@ -121,6 +130,14 @@ public final class EventBackups {
     } catch (IOException e) {
       throw TrimaranException.failed("BAD_FILE", Failures.describe(e), "");
     }
+  }
+
+  boolean hasKeys() throws IOException, InterruptedException {
+    return Failover.run(
+        connection.config(),
+        () -> 0,
+        () -> true,
+        nodes -> new EventConnection(nodes).execute(EventClient::hasKeys));
   }
 
   long saveKeys(Path path, boolean force) throws IOException {

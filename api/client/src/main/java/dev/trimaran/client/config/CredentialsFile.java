@@ -1,5 +1,6 @@
 package dev.trimaran.client.config;
 
+import dev.trimaran.base.file.HomePaths;
 import dev.trimaran.base.file.TextInput;
 import dev.trimaran.base.tls.ClientTls;
 import dev.trimaran.client.failure.Failures;
@@ -177,7 +178,7 @@ public final class CredentialsFile {
   }
 
   private Path resolve(Setting setting) {
-    Path path = file.resolveSibling(setting.value());
+    Path path = file.resolveSibling(HomePaths.of(setting.value()));
     if (!Files.exists(path)) {
       throw invalid(
           setting.line(),

@@ -3,6 +3,7 @@ package dev.trimaran.client.config;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.base.file.HomePaths;
 import dev.trimaran.base.tls.ClientTls;
 import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.Phrase;
@@ -177,7 +178,7 @@ public record Endpoints(
         verifiesCertificate,
         "certificates are always verified; specify the node's certificate in tlsCaFile");
     Optional<Path> trusted =
-        authority.isEmpty() ? Optional.empty() : Optional.of(Path.of(authority));
+        authority.isEmpty() ? Optional.empty() : Optional.of(HomePaths.of(authority));
     return Optional.of(new ClientTls(trusted, identity(parameters), Optional.empty()));
   }
 
@@ -206,7 +207,7 @@ public record Endpoints(
         "userCertFile and userKeyFile must be given together");
     return certificate.isEmpty()
         ? Optional.empty()
-        : Optional.of(new ClientTls.Identity(Path.of(certificate), Path.of(key)));
+        : Optional.of(new ClientTls.Identity(HomePaths.of(certificate), HomePaths.of(key)));
   }
 
   private static boolean isTrue(String name, String value) {

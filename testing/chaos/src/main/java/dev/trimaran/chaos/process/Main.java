@@ -1,5 +1,6 @@
 package dev.trimaran.chaos.process;
 
+import dev.trimaran.base.file.HomePaths;
 import dev.trimaran.chaos.process.cluster.Program;
 import dev.trimaran.chaos.process.run.Findings;
 import dev.trimaran.chaos.process.scenario.FaultRun;
@@ -8,6 +9,7 @@ import dev.trimaran.chaos.process.scenario.RunReport;
 import dev.trimaran.chaos.process.scenario.Scenario;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.ServiceLoader;
@@ -55,6 +57,7 @@ public final class Main {
     CommandLine line = new CommandLine(new Main());
     ServiceLoader.load(TimedScenario.class).forEach(line::addSubcommand);
     line.setCaseInsensitiveEnumValuesAllowed(true);
+    line.registerConverter(Path.class, HomePaths::of);
     line.setExecutionExceptionHandler((failure, command, parsed) -> {
       command.getErr().println("trimaran chaos: " + failure.getMessage());
       return Findings.Verdict.INCONCLUSIVE.exitCode();

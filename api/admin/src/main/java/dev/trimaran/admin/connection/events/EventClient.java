@@ -6,6 +6,7 @@ import dev.trimaran.client.transport.GrpcChannels;
 import dev.trimaran.events.client.backup.BackupGrpc;
 import dev.trimaran.events.client.backup.ReadLogReq;
 import dev.trimaran.events.client.backup.ReadLogResp;
+import dev.trimaran.events.client.failover.CallFailure;
 import dev.trimaran.events.client.monitoring.MonitoringGrpc;
 import dev.trimaran.events.client.monitoring.StatsReq;
 import dev.trimaran.events.client.monitoring.StatsResp;
@@ -31,6 +32,7 @@ import dev.trimaran.events.client.users.UsersGrpc;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
@@ -208,6 +210,22 @@ public final class EventClient {
   public Iterator<SubjectKey> exportKeys() {
     return SubjectsGrpc.newBlockingStub(channel)
         .export(ExportReq.newBuilder().setForgotten(true).build());
+  }
+
+  /** Returns whether any data subject has an encryption key. */
+  public boolean hasKeys() {
+    try {
+      return SubjectsGrpc.newBlockingStub(channel)
+          .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
+          .export(ExportReq.getDefaultInstance())
+          .hasNext();
+    } catch (StatusRuntimeException e) {
+      if (e.getStatus().getCode() == Status.Code.FAILED_PRECONDITION
+          && CallFailure.kind(e).isEmpty()) {
+        return false; // The event store has no master key.
+      }
+      throw e;
+    }
   }
 
   /** Imports encryption keys of data subjects. */

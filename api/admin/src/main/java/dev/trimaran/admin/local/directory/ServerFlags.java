@@ -1,8 +1,8 @@
 package dev.trimaran.admin.local.directory;
 
+import dev.trimaran.base.file.HomePaths;
 import dev.trimaran.client.failure.TrimaranException;
 import java.io.File;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -82,7 +82,7 @@ public record ServerFlags(Map<String, String> byName) {
   private static String absolute(String path) {
     return path.isEmpty()
         ? path
-        : Path.of(path.replaceFirst("^\\./+", "")).toAbsolutePath().toString();
+        : HomePaths.of(path.replaceFirst("^\\./+(?=[^~/]|$)", "")).toAbsolutePath().toString();
   }
 
   /** Adds flags, which replace the flags of the same name. */

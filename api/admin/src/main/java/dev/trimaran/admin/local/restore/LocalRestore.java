@@ -73,6 +73,7 @@ public final class LocalRestore {
     } else {
       restore.run(layout.members());
     }
+    printNotes(layout.member(1));
     finish(layout);
   }
 
@@ -143,7 +144,13 @@ public final class LocalRestore {
               : lines.getLast().replaceFirst("^trimaran( server)?: ", ""),
           "fix the cause, then restore again into " + cluster.path());
     }
-    lines.stream().filter(line -> line.startsWith(NOTE)).forEach(progress::note);
+    printNotes(member);
+  }
+
+  private void printNotes(Layout.Member member) throws IOException {
+    Files.readAllLines(cluster.log(member)).stream()
+        .filter(line -> line.startsWith(NOTE))
+        .forEach(progress::note);
   }
 
   private Layout begin(int nodes) throws IOException {

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.trimaran.base.Checks;
 import dev.trimaran.base.codec.Digests;
 import dev.trimaran.raft.client.etcd.AlarmMember;
 import dev.trimaran.raft.client.etcd.AlarmType;
@@ -14,9 +13,9 @@ import dev.trimaran.raft.kv.backup.EtcdSchema.Revision;
 import dev.trimaran.raft.kv.bolt.BoltReader;
 import dev.trimaran.raft.kv.bolt.MalformedFileException;
 import dev.trimaran.raft.kv.lease.LeaseTable;
-import dev.trimaran.raft.kv.machine.KvCommand;
 import dev.trimaran.raft.kv.machine.KvLimits;
 import dev.trimaran.raft.kv.machine.KvMachine;
+import dev.trimaran.raft.kv.machine.RevisionBump;
 import dev.trimaran.raft.kv.mvcc.MvccStore;
 import dev.trimaran.raft.kv.mvcc.Version;
 import java.io.IOException;
@@ -55,7 +54,7 @@ public final class EtcdSnapshotReader {
   }
 
   private final KvLimits limits;
-  private final long revisionBump;
+  private final RevisionBump revisionBump;
   private final MvccStore store = new MvccStore();
   private final LeaseTable leases = new LeaseTable();
 
@@ -70,7 +69,7 @@ public final class EtcdSnapshotReader {
   private long compacted = -1;
   private boolean hasCorruptAlarm;
 
-  private EtcdSnapshotReader(KvLimits limits, long revisionBump) {
+  private EtcdSnapshotReader(KvLimits limits, RevisionBump revisionBump) {
     this.limits = limits;
     this.revisionBump = revisionBump;
   }
@@ -78,19 +77,15 @@ public final class EtcdSnapshotReader {
   /**
    * Verifies and loads a snapshot.
    *
-   * @param revisionBump the amount by which to {@linkplain KvCommand#raiseRevision raise the
-   *     revision}, which discards the history, or 0 to keep both
+   * @param revisionBump how to raise the revision. Any bump also discards the history.
    * @param withAuth false to discard the users and roles, which leaves authentication off
    * @throws UnusableAuthException if the users or roles cannot be loaded
    * @throws MalformedFileException if the file is truncated, corrupt or not etcd's database
    * @throws QuotaExceededException if the data does not fit into the store
    */
   public static LoadedSnapshot load(
-      SeekableByteChannel file, KvLimits limits, long revisionBump, boolean withAuth)
+      SeekableByteChannel file, KvLimits limits, RevisionBump revisionBump, boolean withAuth)
       throws IOException {
-    Checks.argument(
-        revisionBump >= 0 && revisionBump <= KvCommand.MAX_REVISION_BUMP,
-        "revisionBump must be in 0..MAX_REVISION_BUMP");
     BoltReader database = new BoltReader(file);
     boolean hasChecksum = verifyChecksum(file);
     try {
@@ -139,8 +134,8 @@ public final class EtcdSnapshotReader {
       return true;
     });
     revision = Math.max(revision, compacted);
-    long raised = revision + revisionBump;
-    store.finishRestore(raised, revisionBump > 0 ? raised : compacted);
+    long raised = revisionBump.raise(revision);
+    store.finishRestore(raised, revisionBump.amount() > 0 ? raised : compacted);
     return new LoadedSnapshot(
         new KvMachine(limits, store, leases, auth), revision, hasChecksum, hasCorruptAlarm);
   }
@@ -182,7 +177,7 @@ public final class EtcdSnapshotReader {
         || (!at.isDeletion() && change.item().getModRevision() != at.main())) {
       throw new MalformedFileException("the change at revision " + at.main() + " is corrupt");
     }
-    if (revisionBump > 0 || at.main() <= compacted) {
+    if (revisionBump.amount() > 0 || at.main() <= compacted) {
       compact(change);
     } else {
       storeSurvivors();

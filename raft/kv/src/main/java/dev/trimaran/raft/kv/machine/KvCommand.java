@@ -53,14 +53,7 @@ public final class KvCommand {
   /** A prefix of one byte before a command that the node itself has issued. */
   static final byte AS_SYSTEM = 14;
 
-  /**
-   * The default amount for {@link #raiseRevision}. A cluster that makes 1,000 changes per second
-   * needs more than eleven days for as many revisions.
-   */
-  public static final long DEFAULT_REVISION_BUMP = 1_000_000_000L;
-
-  /** The maximum amount for {@link #raiseRevision}, which keeps revisions far from overflowing. */
-  public static final long MAX_REVISION_BUMP = 1_000_000_000_000_000L;
+  static final byte RAISE_REVISION_TO = 15;
 
   private KvCommand() {}
 
@@ -112,22 +105,26 @@ public final class KvCommand {
   }
 
   /**
-   * Encodes a command that raises the store's revision by {@code amount} and compacts the store at
-   * the new revision. Keys and leases do not change, but all tokens become invalid.
+   * Encodes a command that raises the store's revision and compacts the store at the new revision.
+   * Keys and leases do not change, but all tokens become invalid.
    *
    * <p>A store that has lost its latest changes needs this command. Otherwise it would issue
    * revisions that clients have already seen, so fencing tokens would repeat and resumed watches
    * would miss changes.
    *
-   * <p>Releases before 0.3.0 stop at this command. It is therefore written only offline, into the
-   * log of a node that is the only member of its cluster.
-   *
-   * @param amount between 1 and {@link #MAX_REVISION_BUMP}
+   * <p>Releases before 0.3.0 stop at this command, and so do releases before 0.9.0 if the bump has
+   * a target. The command is therefore written only offline, into the log of a node that is the
+   * only member of its cluster.
    */
-  public static byte[] raiseRevision(long amount) {
-    Checks.argument(
-        amount > 0 && amount <= MAX_REVISION_BUMP, "amount must be in 1..MAX_REVISION_BUMP");
-    return ByteBuffer.allocate(9).put(RAISE_REVISION).putLong(amount).array();
+  public static byte[] raiseRevision(RevisionBump bump) {
+    Checks.argument(bump.amount() > 0, "the amount must be positive");
+    return bump.target() == 0
+        ? ByteBuffer.allocate(9).put(RAISE_REVISION).putLong(bump.amount()).array()
+        : ByteBuffer.allocate(17)
+            .put(RAISE_REVISION_TO)
+            .putLong(bump.target())
+            .putLong(bump.amount())
+            .array();
   }
 
   /**

@@ -163,7 +163,9 @@ public final class KvMachine implements StateMachine {
       case KvCommand.DELETE_RANGE -> deleteRange(DeleteRangeRequest.parseFrom(in), access);
       case KvCommand.TXN -> txn(TxnRequest.parseFrom(in), access);
       case KvCommand.COMPACT -> compact(CompactionRequest.parseFrom(in).getRevision(), access);
-      case KvCommand.RAISE_REVISION -> raiseRevision(body.getLong());
+      case KvCommand.RAISE_REVISION -> raiseRevision(RevisionBump.by(body.getLong()));
+      case KvCommand.RAISE_REVISION_TO ->
+          raiseRevision(new RevisionBump(body.getLong(), body.getLong()));
       case KvCommand.LEASE_GRANT -> grant(LeaseGrantRequest.parseFrom(in), access);
       case KvCommand.LEASE_REVOKE -> revoke(kind, LeaseRevokeRequest.parseFrom(in).getID(), access);
       case KvCommand.LEASE_EXPIRE -> expire(term, body);
@@ -244,11 +246,11 @@ public final class KvMachine implements StateMachine {
     return ok(KvCommand.COMPACT, CompactionResponse.getDefaultInstance());
   }
 
-  private KvResult raiseRevision(long amount) {
+  private KvResult raiseRevision(RevisionBump bump) {
     // The lost changes may include auth changes, so their auth revisions will be used again. A
     // token from the lost history could then pass as the login of another user of the same name.
     publishAuth(auth.get().withoutTokenKey());
-    store.raiseRevision(amount);
+    store.raiseRevision(bump::raise);
     revisionRaised = true;
     return ok(KvCommand.RAISE_REVISION, CompactionResponse.getDefaultInstance());
   }

@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.LongFunction;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -280,9 +281,9 @@ public final class MvccStore {
     compacted = revision;
   }
 
-  /** Skips {@code amount} revisions, and compacts the store at the new revision. */
-  public void raiseRevision(long amount) {
-    current = Math.addExact(current, amount);
+  /** Skips to a higher revision, and compacts the store at the new revision. */
+  public void raiseRevision(LongUnaryOperator raise) {
+    current = raise.applyAsLong(current);
     compact(current);
   }
 

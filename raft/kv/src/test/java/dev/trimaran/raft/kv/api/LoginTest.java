@@ -13,6 +13,7 @@ import dev.trimaran.raft.kv.auth.AuthChange;
 import dev.trimaran.raft.kv.auth.AuthState;
 import dev.trimaran.raft.kv.machine.KvCommand;
 import dev.trimaran.raft.kv.machine.KvLimits;
+import dev.trimaran.raft.kv.machine.RevisionBump;
 import dev.trimaran.raft.node.RaftException;
 import dev.trimaran.testsupport.Await;
 import java.io.IOException;
@@ -165,7 +166,7 @@ class LoginTest {
   @Test
   void theFirstLoginAfterARecoveryCreatesATokenKey() {
     AuthClient before = AuthClient.enable(fixture);
-    fixture.node.propose(KvCommand.raiseRevision(10)).join();
+    fixture.node.propose(KvCommand.raiseRevision(RevisionBump.by(10))).join();
     assertThat(before.outcome("Status", "")).isEqualTo(BAD_TOKEN);
     assertThat(anonymous.login("root", "root").outcome("Status", "")).isEqualTo(OK);
   }

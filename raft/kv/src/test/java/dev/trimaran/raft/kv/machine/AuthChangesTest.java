@@ -141,7 +141,7 @@ class AuthChangesTest {
     store.change(new InitRoot(HASH, KEY), new Enable(OTHER_KEY), new InitTokenKey(OTHER_KEY));
     assertThat(store.auth().tokenKey()).isEqualTo(KEY);
 
-    assertThat(store.apply(KvCommand.raiseRevision(5))).isNull();
+    assertThat(store.apply(KvCommand.raiseRevision(RevisionBump.by(5)))).isNull();
     assertThat(store.auth().tokenKey()).isEmpty();
     assertThat(store.apply(KvCommand.auth(new InitTokenKey(OTHER_KEY)))).isNull();
     assertThat(store.auth().tokenKey()).isEqualTo(OTHER_KEY);

@@ -45,7 +45,8 @@ class EtcdSnapshotAuthTest {
   private AuthFixture load(byte[] file, boolean withAuth) throws IOException {
     try (FileChannel channel = FileChannel.open(Files.write(directory.resolve("db"), file))) {
       return new AuthFixture(
-          EtcdSnapshotReader.load(channel, KvLimits.DEFAULT, 0, withAuth).machine());
+          EtcdSnapshotReader.load(channel, KvLimits.DEFAULT, RevisionBump.NONE, withAuth)
+              .machine());
     }
   }
 

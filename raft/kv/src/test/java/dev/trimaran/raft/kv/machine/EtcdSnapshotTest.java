@@ -51,7 +51,7 @@ class EtcdSnapshotTest {
 
   private LoadedSnapshot load(byte[] file, KvLimits limits, long bump) throws IOException {
     try (FileChannel channel = FileChannel.open(Files.write(directory.resolve("db"), file))) {
-      return EtcdSnapshotReader.load(channel, limits, bump, true);
+      return EtcdSnapshotReader.load(channel, limits, RevisionBump.by(bump), true);
     }
   }
 
@@ -91,7 +91,7 @@ class EtcdSnapshotTest {
     }
     byte[] last = snapshot();
 
-    apply(KvCommand.raiseRevision(1000));
+    apply(KvCommand.raiseRevision(RevisionBump.by(1000)));
 
     assertSameStore(load(last, KvLimits.DEFAULT, 1000).machine().reader(), machine.reader());
     assertSameStore(load(snapshot()).machine().reader(), machine.reader());
