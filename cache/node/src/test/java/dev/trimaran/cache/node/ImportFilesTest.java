@@ -172,9 +172,9 @@ final class ImportFilesTest {
     long size = Files.size(directory.resolve(COMMANDS));
     Files.writeString(
         directory.resolve(COMMANDS),
-        "*2\r\n$6\r\nXDELEX\r\n$1\r\ns\r\n",
+        "*2\r\n$6\r\nSADDEX\r\n$1\r\ns\r\n",
         StandardOpenOption.APPEND);
-    assertRejected("offset " + size, "XDELEX", "BGREWRITEAOF");
+    assertRejected("offset " + size, "SADDEX", "BGREWRITEAOF");
   }
 
   @Test
@@ -198,6 +198,81 @@ final class ImportFilesTest {
         PlainClient client = new PlainClient(cache.address())) {
       assertThat(client.text("GET a")).isEqualTo("x");
     }
+  }
+
+  /** Writes a snapshot without a checksum. */
+  private void writeSnapshot(String name, String header, String hex) throws IOException {
+    Files.writeString(directory.resolve(name), header);
+    byte[] sections = HexFormat.of().parseHex(hex.replace(" ", "") + "ff0000000000000000");
+    Files.write(directory.resolve(name), sections, StandardOpenOption.APPEND);
+  }
+
+  @Test
+  void compactHashesAndKeysThatAreProtectedFromEvictionAreImported() throws IOException {
+    String values = "0e0e000000030005018178020701ff"; // The template ID 5, x and 7.
+    writeSnapshot(
+        DUMP,
+        "REDIS0017",
+        "f2 04 01 0163 f2 05 02 0161 0162"
+            + (" 1d 0131 00 0d0d0000000200816102816202ff " + values)
+            + (" 1e 0132 " + values)
+            + " 1f 0133 01 02 0161 0162 0178 c007"
+            + " fc 00d8c32cbb030000 f1 20 0134 05 0178 c007");
+    start(
+        false,
+        client -> {
+          for (String key : List.of("1", "2", "3", "4")) {
+            assertThat(client.text("HGET " + key + " a")).isEqualTo("x");
+            assertThat(client.text("HGET " + key + " b")).isEqualTo("7");
+          }
+          assertThat(client.ask("PEXPIRETIME 4")).isEqualTo(":4102444800000");
+        });
+  }
+
+  @Test
+  void aCompactHashWithoutItsTemplateIsRejected() throws IOException {
+    writeSnapshot(DUMP, "REDIS0017", "20 0134 05 0178");
+    assertRejected("the template 5 of a compact hash is missing");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "REDIS0017, 21 016b 08 020000, Roaring bitmap",
+    "REDIS0017, 22 016b 00d8c32cbb030000 0c0c00000002008161020001ff, set with member TTLs",
+    "REDIS0017, 23 016b 00d8c32cbb030000 02 01 0161 00 0162, set with member TTLs",
+    "REDIS0017, 24 016b 81000003bb2cc3d800, GCRA rate limiter",
+    "VALKEY081, 17 016b 01 022f61 01 0166 0176, path hash"
+  })
+  void anUnsupportedTypeIsNamedAndCanBeSkipped(String header, String key, String feature)
+      throws IOException {
+    writeSnapshot(DUMP, header, key + " 00 0161 0178");
+    assertRejected(feature + " (1 in total: 'k')", "--cache-import-skip-unsupported");
+    try (FileDisk disk = FileDisk.open(directory, "test");
+        RunningCache cache = RunningCache.startSkippingUnsupported(disk);
+        PlainClient client = new PlainClient(cache.address())) {
+      assertThat(client.ask("DBSIZE")).isEqualTo(":1");
+      assertThat(client.text("GET a")).isEqualTo("x");
+    }
+  }
+
+  @Test
+  void aLogDoesNotRecreateAPartOfASkippedSet() throws IOException {
+    String log = "appendonly.aof";
+    writeSnapshot(log, "REDIS0017", "23 016b 00d8c32cbb030000 01 01 0161");
+    Files.writeString(
+        directory.resolve(log),
+        "*3\r\n$4\r\nSADD\r\n$1\r\nk\r\n$1\r\nb\r\n",
+        StandardOpenOption.APPEND);
+    try (FileDisk disk = FileDisk.open(directory, "test")) {
+      assertThatThrownBy(() -> RunningCache.startSkippingUnsupported(disk).close())
+          .hasMessageContainingAll("set with member TTLs", "BGREWRITEAOF");
+    }
+  }
+
+  @Test
+  void anAclFileWithRolesIsRejectedByNamingThem() throws IOException {
+    Files.writeString(directory.resolve("users.acl"), "role reader ~* +@read\n");
+    assertRejected("users.acl:1: Roles are not supported");
   }
 
   @Test

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import redis.clients.jedis.Protocol;
@@ -23,6 +24,9 @@ final class AlteredServer implements AutoCloseable {
 
   /** The replies to the requests that match a regular expression. */
   final Map<String, Supplier<Object>> replies = new ConcurrentHashMap<>();
+
+  /** The replies that depend on the request's words, by command name. */
+  final Map<String, Function<String[], Object>> computedReplies = new ConcurrentHashMap<>();
 
   private final ServerSocket listener =
       new ServerSocket(FreePorts.pick(), 0, InetAddress.getLoopbackAddress());
@@ -59,7 +63,7 @@ final class AlteredServer implements AutoCloseable {
       }
     }
     try {
-      return server.call(words);
+      return computedReplies.getOrDefault(words[0], server::call).apply(words);
     } catch (JedisDataException e) {
       return e;
     }

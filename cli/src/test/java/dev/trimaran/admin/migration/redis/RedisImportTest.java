@@ -13,8 +13,10 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -303,6 +305,31 @@ class RedisImportTest {
       assertThat(start(managed.address + "/0", target.address, "").assertSucceeds())
           .contains("function libraries were not copied");
       assertEqualContents();
+    }
+  }
+
+  @Test
+  void aLargeSetIsCopiedOnlyWhileNoMemberHasATtl() throws IOException {
+    source.client.run("SET plain 1");
+    source.client.repeat(20, "SADD large #" + "x".repeat(300_000));
+    AtomicInteger pagesBeforeTtl = new AtomicInteger(Integer.MAX_VALUE);
+    try (var current = new AlteredServer(source.address)) {
+      current.computedReplies.put(
+          "SPEXPIRETIME",
+          words ->
+              Collections.nCopies(
+                  words.length - 4, pagesBeforeTtl.getAndDecrement() > 0 ? -1 : 4102444800000L));
+      start(current.address, target.address, "").assertSucceeds();
+      assertEqualContents();
+
+      pagesBeforeTtl.set(1);
+      start(current.address, target.address, " --overwrite")
+          .assertFails(1, "key \"large\"", "set with member TTLs", "--skip-unsupported");
+      assertThat(
+              start(current.address, target.address, " --overwrite --skip-unsupported")
+                  .assertSucceeds())
+          .contains("set with member TTLs");
+      assertThat(target.client.list("KEYS", "*")).isEqualTo(List.of("plain"));
     }
   }
 

@@ -112,6 +112,8 @@ final class Sequences {
       DELIVERED; XCLAIM tmp g other 0 [1] -> *MANY
       DELIVERED; XAUTOCLAIM tmp g other 0 0 COUNT 1000000 => *3
       DELIVERED; XACK tmp g [#] => 10|8000
+      DELIVERED; XACKDEL tmp g IDS MANY [#] => *MANY
+      DELIVERED; XDELEX tmp DELREF IDS MANY [#] => *MANY
       """;
 
   private static final String LARGE_REQUESTS =

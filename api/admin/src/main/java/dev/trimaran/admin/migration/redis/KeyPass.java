@@ -170,33 +170,32 @@ final class KeyPass {
 
   /** Returns false if the key cannot be read in pieces. */
   private boolean visitPieces(Server primary, int database, byte[] key, long bytes) {
-    LargeKey large = new LargeKey(primary, target.server(), key);
+    LargeKey large = new LargeKey(primary, target.server(), key, bytes, changes::poll);
     if (!large.hasPieces()) {
       return false;
     }
+    checkSupported(database, key, large.unsupported());
     if (report != null) {
-      String difference = large.difference(bytes, changes::poll);
+      String difference = large.difference();
       if (difference != null) {
         report.difference(Entry.name(database, key), difference);
       }
       return true;
     }
-    if (!large.isInTarget()) {
+    if (!large.isInTarget() && large.unsupported() == null) {
       guards.claimKeys(database, List.of(key));
     }
     long before = repaired;
-    large.repair(
-        bytes,
-        writes -> {
-          changes.poll();
-          if (writes && large.isInTarget()) {
-            guards.requireKeys(database, List.of(key));
-          }
-          if (writes && repaired == before) {
-            guards.otherWriters().beginPieces();
-            repaired++;
-          }
-        });
+    large.repair(writes -> {
+      changes.poll();
+      if (writes && large.isInTarget()) {
+        guards.requireKeys(database, List.of(key));
+      }
+      if (writes && repaired == before) {
+        guards.otherWriters().beginPieces();
+        repaired++;
+      }
+    });
     if (repaired > before) {
       guards.otherWriters().check();
     }
@@ -210,14 +209,18 @@ final class KeyPass {
     for (byte[] key : keys) {
       Entry entry = Entry.read(primary);
       String problem = entry.payload() == null ? null : Payloads.unsupported(entry.payload());
-      if (problem != null && !skipsUnsupported) {
-        throw ImportJob.unsupported(Entry.name(database, key), "unsupported " + problem);
-      } else if (problem != null && report != null) {
-        report.skipped(Entry.name(database, key), "unsupported " + problem);
-      }
+      checkSupported(database, key, problem);
       entries.add(problem == null ? entry : Entry.MISSING);
     }
     return entries;
+  }
+
+  private void checkSupported(int database, byte[] key, @Nullable String problem) {
+    if (problem != null && !skipsUnsupported) {
+      throw ImportJob.unsupported(Entry.name(database, key), "unsupported " + problem);
+    } else if (problem != null && report != null) {
+      report.skipped(Entry.name(database, key), "unsupported " + problem);
+    }
   }
 
   private void compare(

@@ -2,11 +2,11 @@ package dev.trimaran.admin.migration.redis;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.cache.core.store.rdb.RdbType;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +29,9 @@ final class LargeKey {
 
   private static final String MISSING = "none";
 
+  /** The reply of {@code PEXPIRETIME} for a missing key. */
+  private static final long MISSING_KEY_TIME = -2;
+
   private static final Set<String> TYPES = Set.of("string", "list", "hash", "set", "zset", MISSING);
   private static final int PIECE_BYTES = 256 << 10;
   private static final int MAX_PIECE_ELEMENTS = 2000;
@@ -46,15 +49,57 @@ final class LargeKey {
   private final Server source;
   private final Server target;
   private final byte[] key;
+  private final long bytes;
+  private final Runnable afterPiece;
+  private final boolean hasMemberTtls;
   private final String type;
   private final String targetType;
 
-  LargeKey(Server source, Server target, byte[] key) {
+  /**
+   * Reads the key's types.
+   *
+   * @param afterPiece runs after each piece that is only read
+   */
+  LargeKey(Server source, Server target, byte[] key, long bytes, Runnable afterPiece) {
     this.source = source;
     this.target = target;
     this.key = key;
-    type = Server.text(call(source, "TYPE", List.of()));
-    targetType = Server.text(call(target, "TYPE", List.of()));
+    this.bytes = bytes;
+    this.afterPiece = afterPiece;
+    String sourceType = typeIn(source);
+    hasMemberTtls = sourceType.equals(RdbType.SET_WITH_TTLS_NAME);
+    type = hasMemberTtls ? MISSING : sourceType;
+    targetType = typeIn(target);
+  }
+
+  /** A set with member TTLs counts as a separate type, because {@code SSCAN} omits the TTLs. */
+  private String typeIn(Server server) {
+    String name = Server.text(call(server, "TYPE", List.of()));
+    return name.equals("set") && hasMemberTtls(server) ? RdbType.SET_WITH_TTLS_NAME : name;
+  }
+
+  private boolean hasMemberTtls(Server server) {
+    int count = elementsPerPiece((Long) call(server, "SCARD", List.of()));
+    String cursor = Server.FIRST_CURSOR;
+    do {
+      List<?> page = (List<?>) call(server, "SSCAN", List.of(cursor, "COUNT", count));
+      List<byte[]> members = Server.strings(page.get(1));
+      List<?> times =
+          members.isEmpty() ? List.of() : expiryTimes(server, "SPEXPIRETIME", "MEMBERS", members);
+      if (times == null) {
+        return false;
+      } else if (times.stream().anyMatch(time -> (Long) time >= 0)) {
+        return true;
+      }
+      afterPiece.run();
+      cursor = Server.text(page.get(0));
+    } while (!cursor.equals(Server.FIRST_CURSOR));
+    return false;
+  }
+
+  /** Describes a value that cannot be copied, or returns null. Such a key counts as missing. */
+  @Nullable String unsupported() {
+    return hasMemberTtls ? RdbType.SET_WITH_TTLS_NAME : null;
   }
 
   /** Returns false for a stream or module data, which only {@code DUMP} reads completely. */
@@ -67,10 +112,10 @@ final class LargeKey {
   }
 
   /** Describes the difference between the two sides, or returns null. */
-  @Nullable String difference(long bytes, Runnable afterPiece) {
+  @Nullable String difference() {
     long limitMs =
         System.currentTimeMillis() + source.clockOffsetMs() + KeyPass.CLOCK_TOLERANCE.toMillis();
-    long expiryTimeMs = expiryTimeMs(source);
+    long expiryTimeMs = sourceExpiryTimeMs();
     long foundMs = expiryTimeMs(target);
     boolean isExpected = expiryTimeMs == Entry.NO_EXPIRY || expiryTimeMs > limitMs;
     boolean isFound = foundMs == Entry.NO_EXPIRY || foundMs > limitMs;
@@ -80,7 +125,6 @@ final class LargeKey {
     AtomicBoolean differs = new AtomicBoolean(!type.equals(targetType));
     if (!differs.get()) {
       visit(
-          bytes,
           KeyPass.CLOCK_TOLERANCE,
           requests -> {
             differs.compareAndSet(false, !requests.isEmpty());
@@ -97,7 +141,7 @@ final class LargeKey {
    *
    * @param beforePiece learns whether the piece needs a write, and may throw to prevent the write
    */
-  void repair(long bytes, Consumer<Boolean> beforePiece) {
+  void repair(Consumer<Boolean> beforePiece) {
     Consumer<List<Request>> writer =
         requests -> {
           beforePiece.accept(!requests.isEmpty());
@@ -107,8 +151,8 @@ final class LargeKey {
     if (isInTarget() && !type.equals(targetType)) {
       writer.accept(request("UNLINK"));
     }
-    visit(bytes, Duration.ZERO, writer);
-    long expiryTimeMs = expiryTimeMs(source);
+    visit(Duration.ZERO, writer);
+    long expiryTimeMs = sourceExpiryTimeMs();
     if (expiryTimeMs != expiryTimeMs(target)) {
       writer.accept(
           expiryTimeMs >= 0
@@ -118,17 +162,21 @@ final class LargeKey {
   }
 
   /** Passes on the requests that each piece needs, which are none if the piece is equal. */
-  private void visit(long bytes, Duration tolerance, Consumer<List<Request>> repairs) {
+  private void visit(Duration tolerance, Consumer<List<Request>> repairs) {
     if (type.equals(MISSING)) {
       return;
     }
     long length = length(source);
-    int count = Math.clamp(PIECE_BYTES * length / bytes, 1, MAX_PIECE_ELEMENTS);
+    int count = elementsPerPiece(length);
     switch (type) {
       case "string" -> visitString(length, repairs);
       case "list" -> visitList(length, count, repairs);
       default -> visitElements(count, tolerance, repairs);
     }
+  }
+
+  private int elementsPerPiece(long length) {
+    return Math.clamp(PIECE_BYTES * length / bytes, 1, MAX_PIECE_ELEMENTS);
   }
 
   /** Starts at the end, so that the target allocates the string only once. */
@@ -240,35 +288,33 @@ final class LargeKey {
       return elements;
     }
     List<?> values = (List<?>) call(server, byType("HMGET", "SMISMEMBER", "ZMSCORE"), names);
-    List<?> expiryTimes = fieldExpiryTimes(server, names);
+    List<?> expiryTimes =
+        type.equals("hash") ? expiryTimes(server, "HPEXPIRETIME", "FIELDS", names) : null;
     for (int i = 0; i < names.size(); i++) {
       byte[] value =
           switch (values.get(i)) {
-            case byte[] bytes -> type.equals("zset") ? score(bytes) : bytes;
+            case byte[] text -> type.equals("zset") ? score(text) : text;
             case Long isMember when isMember == 1 -> new byte[0];
             case null, default -> null;
           };
       if (value != null) {
+        long expiryTimeMs = expiryTimes == null ? Entry.NO_EXPIRY : (Long) expiryTimes.get(i);
         elements.put(
-            ByteBuffer.wrap(names.get(i)),
-            new Element(ByteBuffer.wrap(value), (Long) expiryTimes.get(i)));
+            ByteBuffer.wrap(names.get(i)), new Element(ByteBuffer.wrap(value), expiryTimeMs));
       }
     }
     return elements;
   }
 
-  /** A server that does not know the command has no fields with a TTL. */
-  private List<?> fieldExpiryTimes(Server server, List<byte[]> names) {
-    if (type.equals("hash")) {
-      List<?> arguments = Stream.concat(Stream.of("FIELDS", names.size()), names.stream()).toList();
-      Object reply = server.attempt("HPEXPIRETIME", withKey(arguments));
-      if (reply instanceof List<?> times && times.size() == names.size()) {
-        return times;
-      } else if (reply instanceof Server.Rejection rejection && !rejection.isGeneral()) {
-        throw server.error("HPEXPIRETIME", rejection);
-      }
+  /** Returns null if the server does not know the command, and therefore has no such TTLs. */
+  private @Nullable List<?> expiryTimes(
+      Server server, String command, String keyword, List<byte[]> names) {
+    List<?> arguments = Stream.concat(Stream.of(keyword, names.size()), names.stream()).toList();
+    Object reply = server.attempt(command, withKey(arguments));
+    if (reply instanceof Server.Rejection rejection && !rejection.isGeneral()) {
+      throw server.error(command, rejection);
     }
-    return Collections.nCopies(names.size(), Entry.NO_EXPIRY);
+    return reply instanceof List<?> times && times.size() == names.size() ? times : null;
   }
 
   /** Releases of Redis print the same score with different digits. Adding 0.0 turns -0 into 0. */
@@ -288,7 +334,10 @@ final class LargeKey {
         call(server, Objects.requireNonNull(ValueSizes.LENGTH_COMMANDS.get(type)), List.of());
   }
 
-  /** Returns -2 for a missing key. */
+  private long sourceExpiryTimeMs() {
+    return hasMemberTtls ? MISSING_KEY_TIME : expiryTimeMs(source);
+  }
+
   private long expiryTimeMs(Server server) {
     return (Long) call(server, "PEXPIRETIME", List.of());
   }

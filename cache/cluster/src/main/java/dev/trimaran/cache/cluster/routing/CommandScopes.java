@@ -93,7 +93,7 @@ public final class CommandScopes {
   }
 
   private static void addNodeScope() {
-    add(CONSTANT, "acl|cat acl|genpass cluster|keyslot lolwut");
+    add(CONSTANT, "acl|cat acl|genpass cluster|keyslot lolwut module|list");
     add(CONSTANT, "command command|count command|docs command|getkeys command|getkeysandflags");
     add(CONSTANT, "command|info command|list");
     node(

@@ -44,7 +44,7 @@ final class Admission {
       Set.of(
           ("append decr decrby geoadd getset hincrby hincrbyfloat hmset hset hsetex hsetnx incr"
                   + " incrby incrbyfloat linsert lpush lpushx lset mset msetnx psetex rpush rpushx"
-                  + " sadd set setex setnx xadd zadd zincrby")
+                  + " increx sadd set setex setnx xadd zadd zincrby")
               .split(" "));
 
   /** The overhead of a new entry. */

@@ -69,8 +69,7 @@ public record EventClasses(boolean byKey, boolean byEvent, Set<KeyEvent> classes
 
   /**
    * Formats this object as a value of {@code notify-keyspace-events}, with the letters in the order
-   * in which Redis prints them. The letter {@code n} (new keys) is omitted when {@code A} is
-   * present.
+   * in which Redis prints them.
    */
   public String text() {
     StringBuilder text = new StringBuilder();
@@ -79,7 +78,8 @@ public record EventClasses(boolean byKey, boolean byEvent, Set<KeyEvent> classes
       text.append('A');
     }
     for (KeyEvent kind : KeyEvent.values()) {
-      if (!all && classes.contains(kind) && kind != KeyEvent.MISS) {
+      boolean isImplied = all && ALL.contains(kind);
+      if (!isImplied && classes.contains(kind) && kind != KeyEvent.MISS) {
         text.append(kind.letter());
       }
     }

@@ -2,6 +2,7 @@ package dev.trimaran.cache.core.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -281,6 +282,22 @@ final class AclTest {
     assertThat(admin.run("ACL LIST")).isEqualTo(before);
     assertThat(admin.run("ACL SETUSER bob -flushal")).contains("Unknown command");
     assertThat(admin.run("ACL SETUSER bob -config.set")).contains("Unknown command");
+  }
+
+  @Test
+  void rulesOfCurrentReleasesGrantNoMoreThanTheySay() {
+    String before = admin.run("ACL LIST");
+    String newer = "+saddex -bless|set +zmove -lmovem +phset +@pathhash -acl|setrole -hotkeys|stop";
+    assertThat(admin.run("ACL SETUSER bob " + newer)).isEqualTo("+OK");
+    assertThat(admin.run("ACL LIST")).isEqualTo(before);
+    assertThat(admin.run("ACL SETUSER bob role=reader")).contains("Roles are not supported");
+
+    admin.run("ACL SETUSER eve ~* +@all -hotkeys|get -increx -xackdel -module");
+    for (String denied : List.of("HOTKEYS", "INCREX k", "XACKDEL k g IDS 1 1", "MODULE LIST")) {
+      assertThat(admin.run("ACL DRYRUN eve " + denied)).contains("no permissions");
+    }
+    assertThat(admin.run("ACL DRYRUN eve XDELEX k IDS 1 1")).isEqualTo("+OK");
+    assertThat(admin.run("MODULE LIST")).isEqualTo("*0");
   }
 
   @Test

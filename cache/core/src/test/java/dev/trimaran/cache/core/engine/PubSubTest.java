@@ -99,11 +99,11 @@ class PubSubTest {
   }
 
   @Test
-  void theNewKeyFlagAppliesEvenWhenConfigGetOmitsIt() {
+  void configGetReturnsTheNewKeyFlagTogetherWithAllClasses() {
     one.run("PSUBSCRIBE __keyevent*");
     assertThat(other.run("CONFIG SET notify-keyspace-events EAn")).isEqualTo("+OK");
     assertThat(other.run("CONFIG GET notify-keyspace-events"))
-        .isEqualTo("*2 $22 notify-keyspace-events $2 AE");
+        .isEqualTo("*2 $22 notify-keyspace-events $3 AnE");
     other.run("SET a 1");
     assertThat(one.heard()).contains("__keyevent@0__:new").contains("__keyevent@0__:set");
   }
@@ -112,7 +112,7 @@ class PubSubTest {
   void formatsEventClassFlagsInCanonicalOrder() {
     assertThat(EventClasses.parse("EK$gmx").orElseThrow().text()).isEqualTo("g$xKEm");
     assertThat(EventClasses.parse("AKE").orElseThrow().text()).isEqualTo("AKE");
-    assertThat(EventClasses.parse("nAKmE").orElseThrow().text()).isEqualTo("AKEm");
+    assertThat(EventClasses.parse("nAKmE").orElseThrow().text()).isEqualTo("AnKEm");
     assertThat(EventClasses.parse("Kq")).isEmpty();
   }
 

@@ -47,6 +47,11 @@ class StreamReplayTest {
       XREADGROUP GROUP G C COUNT N STREAMS K K 0 >
       XREADGROUP GROUP G C BLOCK 1N STREAMS a b > >
       XACK K G I I
+      XACKDEL K G IDS 2 I I
+      XACKDEL K G ACKED IDS 3 I I I
+      XACKDEL K G DELREF IDS 2 I I
+      XDELEX K ACKED IDS 2 I I
+      XDELEX K DELREF IDS 2 I I
       XCLAIM K G C N I I I
       XCLAIM K G C 0 I I FORCE IDLE N LASTID I
       XCLAIM K G C 0 I JUSTID RETRYCOUNT 9223372036854775807
@@ -84,6 +89,8 @@ class StreamReplayTest {
       String where = "seed " + seed + ", step " + step + ": " + command;
       original.journalled.forEach(effect ->
           assertThat(replayer.run(effect)).as("%s: %s", where, effect).doesNotStartWith("-"));
+      // Release 0.8.0 lacks these commands, and may be a replica during a rolling upgrade.
+      assertThat(original.journalled).noneMatch(effect -> effect.matches("X(ACKDEL|DELEX) .*"));
       original.journalled.clear();
       for (int i = 0; i < KEYS.size(); i++) {
         String state = state(observer, KEYS.get(i));

@@ -65,6 +65,8 @@ class TopKeysTest {
   void rejectsInvalidArguments() {
     assertThat(user.run("HOTKEYS 0")).isEqualTo("-ERR count should be greater than 0");
     assertThat(user.run("HOTKEYS x")).startsWith("-ERR value is not an integer");
+    assertThat(user.run("HOTKEYS get")).contains("no subcommands", "use HOTKEYS [count]");
+    assertThat(user.run("HOTKEYS START METRICS 1 CPU")).contains("no subcommands");
     assertThat(user.run("HOTKEYS 1 2")).isEqualTo("-ERR syntax error");
     assertThat(user.run("BIGKEYS BY")).isEqualTo("-ERR syntax error");
     assertThat(user.run("BIGKEYS 3 BY COLOUR")).isEqualTo("-ERR syntax error");

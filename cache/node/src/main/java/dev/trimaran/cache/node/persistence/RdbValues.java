@@ -1,6 +1,7 @@
 package dev.trimaran.cache.node.persistence;
 
 import dev.trimaran.cache.core.store.rdb.RdbType;
+import dev.trimaran.cache.core.store.rdb.RdbVersion;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +16,7 @@ final class RdbValues {
   private RdbValues() {}
 
   /** Skips a value. Returns the name of its type if that is unsupported, and otherwise null. */
-  static @Nullable String skip(RdbStream in, int type, byte[] key) throws IOException {
+  static @Nullable String skip(RdbStream in, int type, int version, byte[] key) throws IOException {
     switch (type) {
       case RdbType.STRING,
           RdbType.LIST_ZIPLIST,
@@ -37,7 +38,11 @@ final class RdbValues {
         in.skip(Long.BYTES);
         skipElements(in, 1, 2, 0);
       }
-      case RdbType.HASH_LISTPACK_WITH_TTLS -> {
+      case RdbType.SET_WITH_TTLS -> {
+        in.skip(Long.BYTES);
+        skipElements(in, 1, 1, 0);
+      }
+      case RdbType.HASH_LISTPACK_WITH_TTLS, RdbType.SET_LISTPACK_WITH_TTLS -> {
         in.skip(Long.BYTES);
         in.skipStrings(1);
       }
@@ -52,14 +57,28 @@ final class RdbValues {
         skipModuleData(in);
         return "module type " + name;
       }
-      case RdbType.ARRAY -> {
-        skipArray(in);
-        return "array";
+      case RdbType.ARRAY -> skipArray(in);
+      case RdbType.ROARING_BITMAP -> {
+        in.skipLengths(1);
+        in.skipStrings(1);
       }
-      default ->
-          throw in.damaged("the key " + RdbStream.quote(key) + " has the unknown type " + type);
+      case RdbType.RATE_LIMITER -> in.skipLengths(1);
+      case RdbType.VALKEY_PATH_HASH -> {
+        if (!RdbVersion.isValkey(version)) {
+          throw unknownType(in, type, key);
+        }
+        for (long paths = in.length(); paths > 0; paths--) {
+          in.skipStrings(1);
+          skipElements(in, 0, 2, 0);
+        }
+      }
+      default -> throw unknownType(in, type, key);
     }
-    return null;
+    return RdbType.unsupported(type, version);
+  }
+
+  private static IOException unknownType(RdbStream in, int type, byte[] key) {
+    return in.damaged("the key " + RdbStream.quote(key) + " has the unknown type " + type);
   }
 
   /** Skips a counted list whose elements consist of lengths, strings and bytes, in this order. */

@@ -8,6 +8,7 @@ import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.LittleEndian;
 import dev.trimaran.cache.core.store.rdb.Crc64;
 import dev.trimaran.cache.core.store.rdb.RdbInput;
+import dev.trimaran.cache.core.store.rdb.RdbType;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,9 +39,11 @@ final class RedisLog {
   private static final Pattern MANIFEST_LINE =
       Pattern.compile("file \"?([^/\"]+)\"? seq [0-9]+ type ([bhi])( .*)?");
 
-  /** The write commands of modules, vector sets and arrays. Each names its key first. */
+  /**
+   * The write commands of modules, vector sets, arrays and path hashes. Each names its key first.
+   */
   private static final Pattern UNSUPPORTED_COMMANDS =
-      Pattern.compile(".+\\..+|V(ADD|REM|SETATTR)|AR[A-Z]+");
+      Pattern.compile(".+\\..+|V(ADD|REM|SETATTR)|AR[A-Z]+|PH[A-Z]+");
 
   private final Disk disk;
   private final Replayer target;
@@ -78,6 +81,15 @@ final class RedisLog {
         }
         readCommands(in);
       }
+    }
+    // A later SADD or SETBIT would create a part of a skipped value, without the key's TTL.
+    if (commands > 0
+        && (unsupported.contains(RdbType.SET_WITH_TTLS_NAME)
+            || unsupported.contains(RdbType.ROARING_BITMAP_NAME))) {
+      throw new IOException(
+          ("%s contains data that the cache cannot store, and that its commands may use: %s; stop"
+                  + " the writers and run BGREWRITEAOF in Redis, so that this data can be skipped")
+              .formatted(disk.describe(log), unsupported));
     }
     return keys + " keys and " + commands + " later commands";
   }
@@ -159,6 +171,7 @@ final class RedisLog {
       case "MULTI", "EXEC" -> isInTransaction = name.equals("MULTI");
       // These commands maintain the deduplication state of XADD ... IDMP, which is not kept.
       case "XCFGSET", "XIDMPRECORD" -> {}
+      case "BLESS" -> {} // The cache cannot protect single keys from eviction.
       default -> {
         if (name.equals("RESTORE") && words.size() > 3) {
           addMissingChecksum(words.get(3));

@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads an RDB file of Redis or Valkey, and turns its keys into {@code RESTORE} requests. The file
@@ -21,9 +23,12 @@ import java.util.function.Supplier;
  */
 final class RedisSnapshot {
 
+  private static final Logger LOG = LoggerFactory.getLogger(RedisSnapshot.class);
+
   /** Valkey's opcode for a slot migration in progress. Redis uses the code for key metadata. */
   private static final int SLOT_IMPORT = 0xF3;
 
+  private static final int HASH_TEMPLATE = 0xF2;
   private static final int SLOT_SIZES = 0xF4;
   private static final int MODULE_STATE = 0xF7;
   private static final int IDLE = 0xF8;
@@ -39,6 +44,7 @@ final class RedisSnapshot {
   private static final long FORK_MARGIN_MS = 60_000;
 
   private final RdbStream in;
+  private final HashTemplates templates;
   private final Replayer target;
   private final UnsupportedData unsupported;
   private int version;
@@ -46,6 +52,7 @@ final class RedisSnapshot {
   private boolean usesCreationTime;
   private int database;
   private long keys;
+  private long protectedKeys;
 
   // The following fields describe the next key.
   private long expiryMs;
@@ -56,6 +63,7 @@ final class RedisSnapshot {
 
   RedisSnapshot(RdbStream in, Replayer target, UnsupportedData unsupported) {
     this.in = in;
+    templates = new HashTemplates(in);
     this.target = target;
     this.unsupported = unsupported;
   }
@@ -101,11 +109,25 @@ final class RedisSnapshot {
     if (version >= RdbVersion.FIRST_WITH_CHECKSUM) {
       in.verifyChecksum();
     }
+    if (protectedKeys > 0) {
+      LOG.warn(
+          "{} keys lose the protection of BLESS; to keep them from being evicted, use the policy"
+              + " noeviction, or a volatile policy and no TTL",
+          protectedKeys);
+    }
     return keys;
   }
 
   private void readSection(int code) throws IOException {
     long offset = in.offset() - 1;
+    boolean hasNewOpcodes = RdbVersion.isAfterRedis88(version);
+    if (hasNewOpcodes && code == HASH_TEMPLATE) {
+      templates.readTemplate();
+      return;
+    } else if (hasNewOpcodes && code == RdbType.NO_EVICTION) {
+      protectedKeys++;
+      return;
+    }
     switch (code) {
       case DATABASE -> database = Math.clamp(in.length(), 0, Integer.MAX_VALUE);
       case EXPIRE_TIME_MS -> expiryMs = Math.max(1, in.readLittleEndian(8));
@@ -168,9 +190,15 @@ final class RedisSnapshot {
               + " skip such keys");
     }
     byte[] key = in.string();
-    in.startPayload();
-    String kind = RdbValues.skip(in, type, key);
-    byte[] payload = in.finishPayload(type, version);
+    String kind = null;
+    byte[] payload;
+    if (type >= RdbType.COMPACT_HASH_LISTPACK && type <= RdbType.COMPACT_HASH_WITH_ID) {
+      payload = templates.readHash(type);
+    } else {
+      in.startPayload();
+      kind = RdbValues.skip(in, type, version, key);
+      payload = in.finishPayload(type, version);
+    }
     if (expiryMs != 0 && expiryMs <= timeMs) {
       return;
     }

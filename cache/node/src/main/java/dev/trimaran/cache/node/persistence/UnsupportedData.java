@@ -24,6 +24,10 @@ final class UnsupportedData {
     }
   }
 
+  boolean contains(String kind) {
+    return counts.containsKey(kind);
+  }
+
   boolean isEmpty() {
     return counts.isEmpty();
   }

@@ -100,6 +100,11 @@ final class RedisFilesIT {
           "redis.call('RESTORE-ASKING', 'moved', 0, redis.call('DUMP', 'trimmed'))",
           "0");
       if (program == Program.REDIS_8) {
+        run(source, "INCREX limit BYINT 9 UBOUND 5 SATURATE PXAT 4102444800000".split(" "));
+        run(source, "XGROUP CREATE trimmed workers 0".split(" "));
+        run(source, "XREADGROUP GROUP workers first STREAMS trimmed >".split(" "));
+        run(source, "XACKDEL trimmed workers ACKED IDS 1 1-1".split(" "));
+        run(source, "XDELEX trimmed DELREF IDS 1 2-1".split(" "));
         run(source, "RESTORE", "unchecked", "0", "\0\1a\n" + "\0".repeat(9));
         run(source, "HPEXPIREAT tail:smallttls 4102444800009 FIELDS 1 field1".split(" "));
         run(source, "HPEXPIREAT tail:smallttls 4102444800000 FIELDS 1 field1 LT".split(" "));
@@ -139,6 +144,12 @@ final class RedisFilesIT {
     try (RedisProcess redis = RedisProcess.start(program, directory, "--aclfile", file.toString());
         RespConnection source = new RespConnection(redis.address())) {
       run(source, "ACL", "SETUSER", "app", "on", ">secret", "~app:*", "+@read", "(+set ~own:*)");
+      for (String command : run(source, "COMMAND", "LIST").leaves()) {
+        run(source, "ACL", "SETUSER", "all-but-" + command, "+@all", "-" + command);
+      }
+      for (String category : run(source, "ACL", "CAT").leaves()) {
+        run(source, "ACL", "SETUSER", "only-" + category, "+@" + category);
+      }
       run(source, "ACL", "SAVE");
     }
     try (FileDisk disk = FileDisk.open(directory, "test");

@@ -6,6 +6,9 @@ import java.util.List;
 /** Helpers for parsing the ACL rules of a user. */
 final class Rules {
 
+  static final String NO_ROLES =
+      "Roles are not supported; give each user the role's rules as a selector, in parentheses";
+
   private Rules() {}
 
   /**

@@ -158,10 +158,14 @@ final class Selector {
       key(parseKeyPattern(rule));
     } else if (rule.startsWith("&")) {
       channel(rule.substring(1));
+    } else if (lower.equals("-hotkeys|get")) {
+      command("hotkeys", false); // HOTKEYS returns the key names that this rule hides in Redis.
     } else if (rule.length() > 1 && (rule.startsWith("+") || rule.startsWith("-"))) {
       command(lower.substring(1), lower.charAt(0) == '+');
     } else if (lower.equals("resetdbs") || lower.startsWith("db=")) {
       throw new IllegalArgumentException("Permissions for individual databases are not supported");
+    } else if (lower.startsWith("role=")) {
+      throw new IllegalArgumentException(Rules.NO_ROLES);
     } else {
       throw new IllegalArgumentException("Syntax error");
     }

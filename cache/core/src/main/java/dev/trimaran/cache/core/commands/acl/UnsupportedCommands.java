@@ -11,7 +11,7 @@ final class UnsupportedCommands {
   private static final Set<String> NAMES =
       Set.of(
           ("failover migrate pfselftest psync restore-asking module commandlog "
-                  + "clusterscan increx trimslots xackdel xcfgset xdelex xidmprecord xnack vadd "
+                  + "clusterscan trimslots sflush xcfgset xidmprecord xnack vadd "
                   + "vcard vdim vemb vgetattr vinfo vismember vlinks vrandmember vrange vrem "
                   + "vsetattr vsim arcount ardel ardelrange arget argetrange argrep arinfo "
                   + "arinsert arlastitems arlen armget armset arnext arop arring arscan arseek "
@@ -22,8 +22,14 @@ final class UnsupportedCommands {
                   + "cluster|getslotmigrations cluster|links cluster|migrateslots "
                   + "cluster|migration cluster|replicate cluster|saveconfig "
                   + "cluster|set-config-epoch cluster|setslot cluster|slaves cluster|slot-stats "
-                  + "cluster|syncslots @array @bloom @cms @cuckoo @json @search @tdigest "
-                  + "@timeseries @topk")
+                  + "cluster|syncslots backup bitconvert bitrangeintarray bitroarop bless "
+                  + "blmovem lmovem bzmove zmove zmovemember himport gcra gcrasetvalue saddex "
+                  + "sexpire sexpireat sexpiretime spersist spexpire spexpireat spexpiretime "
+                  + "spttl sttl sdiffcard sunioncard phcard phdel phdelprefix phexists phget "
+                  + "phgetall phlongest phmget phmset phprefixes phscan phset acl|delrole "
+                  + "acl|digest acl|getrole acl|roles acl|setrole config|info hotkeys|help "
+                  + "hotkeys|reset hotkeys|start hotkeys|stop @array @bloom @cms @cuckoo @json "
+                  + "@pathhash @ratelimit @search @tdigest @timeseries @topk")
               .split(" "));
 
   private UnsupportedCommands() {}

@@ -135,6 +135,9 @@ public final class Users {
     List<String> words = Rules.joinSelectors(List.of(line.split("[ \t]+")));
     boolean hasNoBreakSpace = line.chars().anyMatch(c -> c == 0xA0 || c == 0x202F);
     String note = hasNoBreakSpace ? " (a no-break space does not separate words)" : "";
+    if (words.getFirst().equals("role")) {
+      throw malformed(number, Rules.NO_ROLES);
+    }
     if (words.size() < 2 || !words.getFirst().equals("user")) {
       throw malformed(number, "should start with user keyword followed by the username" + note);
     }

@@ -15,7 +15,9 @@ import dev.trimaran.cache.core.store.rdb.ListpackReader;
 import dev.trimaran.cache.core.store.rdb.RdbInput;
 import dev.trimaran.cache.core.store.rdb.RdbType;
 import dev.trimaran.cache.core.store.rdb.RdbVersion;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -34,12 +36,16 @@ final class Deserializer {
   /** A string is read, unpacked and then stored. Ranked members are stored up to three times. */
   private static final int STRING_COPIES = 5;
 
+  /** The memory of a field name that waits for its value, besides the name's bytes. */
+  private static final int FIELD_NAME_OVERHEAD = 32;
+
   private final ValueLimits limits;
   private final long seed;
 
   private final LongConsumer beforeGrowth;
   private @Nullable CollectionValue result;
   private long maxStringBytes;
+  private long fieldNameBytes;
 
   Deserializer(ValueLimits limits, long seed) {
     this(limits, seed, unused -> {});
@@ -65,6 +71,8 @@ final class Deserializer {
       case RdbType.HASH_ZIPMAP -> hash(pack(in, CompactEncodings::zipmap));
       case RdbType.HASH_ZIPLIST -> hash(pack(in, CompactEncodings::ziplist));
       case RdbType.HASH_LISTPACK -> hash(pack(in, CompactEncodings::listpack));
+      case RdbType.COMPACT_HASH -> compactHash(in, false);
+      case RdbType.COMPACT_HASH_LISTPACK -> compactHash(in, true);
       case RdbType.LIST -> list(strings(in, in.length()));
       case RdbType.LIST_ZIPLIST -> list(pack(in, CompactEncodings::ziplist));
       case RdbType.LIST_ZIPLISTS -> list(readListNodes(in, false));
@@ -90,7 +98,8 @@ final class Deserializer {
 
   private void beforeElement(long bytes) {
     maxStringBytes = Math.max(maxStringBytes, bytes);
-    beforeGrowth.accept((result == null ? 0 : result.bytes()) + STRING_COPIES * maxStringBytes);
+    long resultBytes = result == null ? 0 : result.bytes();
+    beforeGrowth.accept(resultBytes + fieldNameBytes + STRING_COPIES * maxStringBytes);
   }
 
   private static Elements strings(RdbInput in, int count) {
@@ -189,6 +198,42 @@ final class Deserializer {
     pairs.forEachPair(
         (name, content) -> checkUnique(hash.put(field.of(name), value.of(content), limits)));
     return hash;
+  }
+
+  /** Reads all field names, and then all values. A listpack of values starts with an unused ID. */
+  private HashValue compactHash(RdbInput in, boolean hasPackedValues) {
+    Deque<byte[]> fields = new ArrayDeque<>();
+    Elements names =
+        in.length() == RdbType.PACKED_FIELDS
+            ? pack(in, CompactEncodings::listpack)
+            : strings(in, in.length());
+    names.forEach(name -> {
+      fieldNameBytes += FIELD_NAME_OVERHEAD + name.length;
+      fields.add(name);
+    });
+    Elements values =
+        hasPackedValues ? pack(in, Deserializer::listpackAfterId) : strings(in, fields.size());
+    HashValue hash = watch(new HashValue(seed));
+    View field = new View();
+    View value = new View();
+    values.forEach(content -> {
+      if (fields.isEmpty()) {
+        throw new BadPayloadException("a value without a field");
+      }
+      checkUnique(hash.put(field.of(fields.remove()), value.of(content), limits));
+    });
+    if (!fields.isEmpty()) {
+      throw new BadPayloadException("a field without a value");
+    }
+    return hash;
+  }
+
+  private static void listpackAfterId(byte[] bytes, Consumer<byte[]> element) {
+    ListpackReader pack = ListpackReader.of(bytes);
+    pack.skip();
+    while (pack.hasNext()) {
+      element.accept(pack.string(new View()).copy());
+    }
   }
 
   private HashValue hashWithTtls(RdbInput in) {

@@ -38,15 +38,10 @@ public final class Payloads {
   public static @Nullable String unsupported(byte[] payload) {
     RdbInput in = input(payload);
     int type = in.type();
-    String newType = RdbVersion.newType(type, in.version());
-    if (newType != null) {
-      return newType;
-    }
     return switch (type) {
       case RdbType.MODULE -> "module type " + RdbType.moduleName(in.longLength());
-      case RdbType.ARRAY -> "array";
       case RdbType.KEY_METADATA -> "module metadata";
-      default -> null;
+      default -> RdbType.unsupported(type, in.version());
     };
   }
 

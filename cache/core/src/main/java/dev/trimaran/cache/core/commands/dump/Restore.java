@@ -103,9 +103,9 @@ final class Restore implements Handler {
     RdbInput in = new RdbInput(args.array(), args.offset(3), args.length(3));
     try {
       int type = in.type();
-      String newType = RdbVersion.newType(type, in.version());
-      if (newType != null) {
-        throw new CommandException("ERR Bad data format: unsupported " + newType);
+      String unsupported = RdbType.unsupported(type, in.version());
+      if (unsupported != null) {
+        throw new CommandException("ERR Bad data format: unsupported " + unsupported);
       }
       Object value =
           type == RdbType.STRING

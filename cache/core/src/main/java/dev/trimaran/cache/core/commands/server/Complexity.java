@@ -38,7 +38,7 @@ final class Complexity {
       O(1): monitor replicaof slaveof role slowlog|len slowlog|reset swapdb time scard
       O(1): sismember smove zcard zscore decr decrby get getdel getex getlease getset incr
       O(1): incrby incrbyfloat psetex set setex setlease dellease setnx softexpire
-      O(1): softexpireat softttl strlen multi latency|latest acl|dryrun
+      O(1): softexpireat softttl strlen increx module|list multi latency|latest acl|dryrun
       O(1): client|consistency ring|lookup ring|add ring|remove ring|replication-factor
       O(r): ring|show ring|plan
       O(1): client|no-touch script|kill script|debug function|kill function|stats
@@ -85,6 +85,7 @@ final class Complexity {
       O(k + log n + r): xadd
       O(k log n + r): xread
       O(k log n): xdel xack xclaim
+      O(k m log n): xdelex xackdel
       O(r log n): xautoclaim xgroup|delconsumer xinfo|stream
       O(k log n + r log n): xreadgroup
       O(n): xgroup|destroy

@@ -55,6 +55,7 @@ public final class ServerCommands {
     commands.databaseCommands(table);
     commands.replication(table);
     commands.process(table);
+    table.add(modules());
     ConfigCommands.register(table, server);
     DebugCommand.register(table, server);
     Export.register(table, server.scripts().libraries());
@@ -64,6 +65,17 @@ public final class ServerCommands {
 
   static CommandSpec.Builder spec(String name, int arity, String since, Flag... flags) {
     return CommandSpec.named(name).arity(arity).flags(flags).group(Group.SERVER, since);
+  }
+
+  /** Graphical clients list the modules when they connect, to find out which types exist. */
+  private static CommandSpec modules() {
+    return spec("module", -2, "4.0.0")
+        .docs("Describes modules.", "")
+        .with(
+            spec("module|list", 2, "4.0.0", ADMIN, NOSCRIPT)
+                .docs("Returns an empty list, because the cache cannot load modules.", "")
+                .build(call -> call.reply().array(0)))
+        .container();
   }
 
   private void databaseCommands(CommandTable table) {

@@ -17,6 +17,7 @@ public enum KeyUse {
   INSERT("RW", "insert"),
   UPDATE("RW", "update"),
   DELETE("RW", "delete"),
+  UPDATE_AND_DELETE("RW", "update", "delete"),
   READ_AND_INSERT("RW", "access", "insert"),
   READ_AND_UPDATE("RW", "access", "update"),
   READ_AND_DELETE("RW", "access", "delete"),

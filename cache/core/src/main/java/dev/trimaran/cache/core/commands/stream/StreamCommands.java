@@ -29,6 +29,7 @@ public final class StreamCommands {
     writes(table, new StreamWrites(limits, journal));
     reads(table, journal);
     pending(table, new Claims(journal));
+    deletions(table, journal);
     table.add(groups(new GroupCommands(journal)));
     table.add(info());
   }
@@ -69,6 +70,20 @@ public final class StreamCommands {
                 "Sets the stream's last ID. New entries must have a higher ID.",
                 "key last-id [ENTRIESADDED entries-added] [MAXDELETEDID max-deleted-id]")
             .build(writes::setId));
+  }
+
+  private static void deletions(CommandTable table, StreamJournal journal) {
+    String ids = "[KEEPREF|DELREF|ACKED] IDS numids id [id ...]";
+    table.add(
+        spec("xdelex", -5, KeyUse.DELETE, WRITE, FAST)
+            .group(Group.STREAM, "8.2.0")
+            .docs("Removes entries, optionally only if no group needs them.", "key " + ids)
+            .build(call -> new EntryDeletion(call, journal).run(false)));
+    table.add(
+        spec("xackdel", -6, KeyUse.UPDATE_AND_DELETE, WRITE, FAST)
+            .group(Group.STREAM, "8.2.0")
+            .docs("Acknowledges pending entries and removes them.", "key group " + ids)
+            .build(call -> new EntryDeletion(call, journal).run(true)));
   }
 
   private static void reads(CommandTable table, StreamJournal journal) {

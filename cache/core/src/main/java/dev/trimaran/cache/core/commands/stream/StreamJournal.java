@@ -21,6 +21,7 @@ import java.util.Arrays;
  *   XGROUP CREATECONSUMER key group consumer
  *   XCLAIM key group consumer 0 id ... DELIVEREDAT ms RETRYCOUNT n FORCE JUSTID
  *   XACK key group id ...
+ *   XDEL key id ...
  * </pre>
  *
  * <p>Other stream writes are journaled as the client sent them.

@@ -10,6 +10,7 @@ import dev.trimaran.cache.core.model.KeyEvent;
 import dev.trimaran.cache.core.model.ValueType;
 import dev.trimaran.cache.core.store.keyspace.Access;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
+import dev.trimaran.cache.core.store.packed.View;
 
 /**
  * Implements {@code GET}, {@code SET} and their variants, which operate on whole values and their
@@ -90,7 +91,7 @@ final class GetSetCommands {
     call.changed(KeyEvent.STRING, "set", 1);
     if (expiring) {
       call.event(call.keys(), KeyEvent.GENERIC, "expire", 1);
-      journalSet(call, 1, argument, expiryTime);
+      journalSet(call, 1, call.element(argument), expiryTime);
     }
   }
 
@@ -124,7 +125,7 @@ final class GetSetCommands {
     }
   }
 
-  private static void remove(Call call, long handle) {
+  static void remove(Call call, long handle) {
     call.keys().remove(handle);
     call.changed(KeyEvent.GENERIC, "del", 1);
     call.journal(Arguments.of(DEL, call.arguments().copy(1)));
@@ -255,23 +256,23 @@ final class GetSetCommands {
       if (options.hasExpiry()) {
         call.event(call.keys(), KeyEvent.GENERIC, "expire", i);
       }
-      journalSet(call, i, i + 1, expiryTime);
+      journalSet(call, i, call.element(i + 1), expiryTime);
     }
     call.reply().integer(1);
   }
 
-  private static void journalSet(Call call, int key, int value, long expiryTime) {
+  static void journalSet(Call call, int key, View value, long expiryTime) {
     if (!call.hasJournal()) {
       return;
     }
     Arguments args = call.arguments();
     call.journal(
         expiryTime == Keyspace.NO_EXPIRY
-            ? Arguments.of(SET, args.copy(key), args.copy(value))
+            ? Arguments.of(SET, args.copy(key), value.copy())
             : Arguments.of(
                 SET,
                 args.copy(key),
-                args.copy(value),
+                value.copy(),
                 SetOptions.PXAT_BYTES,
                 Long.toString(expiryTime).getBytes(US_ASCII)));
   }

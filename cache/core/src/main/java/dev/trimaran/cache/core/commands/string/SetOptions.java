@@ -63,7 +63,6 @@ final class SetOptions {
         persist = true;
       } else if (!keepTtl && !persist && i + 1 < call.count() && parseExpiryOption(args, i)) {
         i++;
-        expiryArgument = i;
       } else if (isSet && i + 1 < call.count() && parseCondition(args, i)) {
         i++;
         operand = i;
@@ -92,7 +91,7 @@ final class SetOptions {
    * Parses an expiry option such as {@code EX}, and returns whether it is valid. If the same option
    * is repeated, the last occurrence applies. Two different expiry options cannot be combined.
    */
-  private boolean parseExpiryOption(Arguments args, int i) {
+  boolean parseExpiryOption(Arguments args, int i) {
     boolean ex = args.is(i, EX);
     boolean px = args.is(i, PX);
     boolean exAt = args.is(i, EXAT);
@@ -105,6 +104,7 @@ final class SetOptions {
     }
     unitMs = ex || exAt ? 1000 : 1;
     relative = ex || px;
+    expiryArgument = i + 1;
     return true;
   }
 

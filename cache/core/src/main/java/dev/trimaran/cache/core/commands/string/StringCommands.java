@@ -146,6 +146,14 @@ public final class StringCommands {
         spec("incrbyfloat", 3, "2.6.0", FAST_WRITE_FLAGS)
             .docs("Increments a floating-point value by the given amount.", "key increment")
             .build(new FloatCounter()::incrementBy));
+    table.add(
+        spec("increx", -2, "8.8.0", FAST_WRITE_FLAGS)
+            .docs(
+                "Increments a number within optional bounds, and optionally changes its TTL.",
+                "key [BYFLOAT float|BYINT integer] [SATURATE] [LBOUND lowerbound]"
+                    + " [UBOUND upperbound] [EX seconds|PX milliseconds|EXAT unix-time-seconds|"
+                    + "PXAT unix-time-milliseconds|PERSIST] [ENX]")
+            .build(call -> new BoundedIncrement(call).run()));
   }
 
   private static void ranges(CommandTable table, StringRanges ranges) {

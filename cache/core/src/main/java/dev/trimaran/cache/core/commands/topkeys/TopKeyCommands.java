@@ -12,6 +12,7 @@ import dev.trimaran.cache.core.model.Word;
 import dev.trimaran.cache.core.protocol.reply.Reply;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** Implements {@code HOTKEYS} and {@code BIGKEYS}. */
 public final class TopKeyCommands {
@@ -21,6 +22,13 @@ public final class TopKeyCommands {
   private static final Word ELEMENTS = Word.of("ELEMENTS");
   private static final CommandException BAD_COUNT =
       new CommandException("ERR count should be greater than 0");
+  private static final List<Word> REDIS_SUBCOMMANDS =
+      Stream.of("GET", "HELP", "RESET", "START", "STOP").map(Word::of).toList();
+  private static final CommandException NO_SUBCOMMANDS =
+      new CommandException(
+          "ERR HOTKEYS has no subcommands on this server, which samples keys continuously; use"
+              + " HOTKEYS [count] to list the hot keys, and CONFIG SET hotkeys-sample to change the"
+              + " sampling");
   private static final int DEFAULT_COUNT = 10;
 
   private TopKeyCommands() {}
@@ -49,6 +57,9 @@ public final class TopKeyCommands {
   }
 
   private static void replyHot(Call call, HotKeys hot) {
+    if (call.count() > 1 && REDIS_SUBCOMMANDS.stream().anyMatch(w -> call.arguments().is(1, w))) {
+      throw NO_SUBCOMMANDS;
+    }
     if (call.count() > 2) {
       throw CommandErrors.SYNTAX;
     }

@@ -146,7 +146,11 @@ public final class Reply extends ReplyBuffer {
       bulkInteger((long) value);
       return;
     }
-    byte[] text = Numbers.format(value);
+    number(Numbers.format(value));
+  }
+
+  /** Writes a floating-point number that is already formatted. */
+  public void number(byte[] text) {
     if (resp3) {
       type((byte) ',');
       raw(text);

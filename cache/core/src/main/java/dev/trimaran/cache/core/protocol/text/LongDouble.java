@@ -30,6 +30,12 @@ public record LongDouble(boolean negative, long mantissa, int exponent) {
   private static final int PRINTED_DECIMALS = 17;
   private static final BigInteger TWO = BigInteger.TWO;
 
+  /** The largest finite number. */
+  public static final LongDouble MAX = new LongDouble(false, -1, MAX_EXPONENT - MANTISSA_BITS);
+
+  /** A bound above all finite numbers. No calculation or parsed text results in it. */
+  public static final LongDouble INFINITY = new LongDouble(false, HIGHEST_BIT, MAX_EXPONENT);
+
   /** Converts a finite double, which is always exact. */
   public static LongDouble of(double value) {
     long bits = Double.doubleToRawLongBits(value);
@@ -155,12 +161,31 @@ public record LongDouble(boolean negative, long mantissa, int exponent) {
     if (one.mantissa == 0 || other.mantissa == 0) {
       return one.mantissa == 0 ? other : one;
     }
-    boolean isLarger =
-        one.exponent == other.exponent
-            ? Long.compareUnsigned(one.mantissa, other.mantissa) > 0
-            : one.exponent > other.exponent;
-    LongDouble sum = isLarger ? one.plusSmaller(other) : other.plusSmaller(one);
+    LongDouble sum =
+        one.hasLargerMagnitude(other) ? one.plusSmaller(other) : other.plusSmaller(one);
     return sum.exponent + MANTISSA_BITS > MAX_EXPONENT ? null : sum;
+  }
+
+  public LongDouble negate() {
+    return new LongDouble(!negative, mantissa, exponent);
+  }
+
+  public boolean isGreaterThan(LongDouble other) {
+    if (signum() != other.signum()) {
+      return signum() > other.signum();
+    }
+    return negative ? other.hasLargerMagnitude(this) : hasLargerMagnitude(other);
+  }
+
+  private int signum() {
+    return mantissa == 0 ? 0 : negative ? -1 : 1;
+  }
+
+  /** The result is valid unless exactly one of the numbers is zero. */
+  private boolean hasLargerMagnitude(LongDouble other) {
+    return exponent == other.exponent
+        ? Long.compareUnsigned(mantissa, other.mantissa) > 0
+        : exponent > other.exponent;
   }
 
   private LongDouble plusSmaller(LongDouble other) {

@@ -52,8 +52,11 @@ public final class RdbInput {
     return (int) littleEndian(array, end, 2);
   }
 
+  /** Reads the value's type. The cache cannot protect a key from eviction, and skips that mark. */
   public int type() {
-    return readByte();
+    int code = readByte();
+    boolean isMark = code == RdbType.NO_EVICTION && RdbVersion.isAfterRedis88(version());
+    return isMark ? readByte() : code;
   }
 
   /** Returns whether the whole payload has been read. */

@@ -1,5 +1,7 @@
 package dev.trimaran.cache.core.store.rdb;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The value type codes of Redis's RDB format. A {@code DUMP} payload starts with one of these
  * codes.
@@ -42,6 +44,9 @@ public final class RdbType {
   /** A hash with field TTLs, as written by Valkey 9. Only valid in Valkey's RDB version. */
   public static final int VALKEY_HASH_WITH_TTLS = 22;
 
+  /** The path hash of Valkey 9.2, which is unsupported. Only valid in Valkey's RDB version. */
+  public static final int VALKEY_PATH_HASH = 23;
+
   /** A hash with field TTLs, as written by Redis 7.4. */
   public static final int HASH_WITH_TTLS = 24;
 
@@ -57,6 +62,34 @@ public final class RdbType {
   /** The array type of Redis 8.8, which is unsupported. */
   public static final int ARRAY = 28;
 
+  /** A compact hash of Redis 8.10: the field names, then a listpack of an ID and the values. */
+  public static final int COMPACT_HASH_LISTPACK = 29;
+
+  /** A listpack of the ID of a template with the field names, and the values. Only in files. */
+  public static final int COMPACT_HASH_LISTPACK_WITH_ID = 30;
+
+  /** A compact hash of Redis 8.10: the field names, then the values. */
+  public static final int COMPACT_HASH = 31;
+
+  /** The ID of a template with the field names, then the values. Only in files. */
+  public static final int COMPACT_HASH_WITH_ID = 32;
+
+  /** Precedes the field names of a compact hash if they are a listpack, and not a counted list. */
+  public static final int PACKED_FIELDS = 0;
+
+  // The unsupported types of Redis 8.12.
+  public static final int ROARING_BITMAP = 33;
+  public static final int SET_LISTPACK_WITH_TTLS = 34;
+  public static final int SET_WITH_TTLS = 35;
+  public static final int RATE_LIMITER = 36;
+
+  // The descriptions of the unsupported types on which the ordinary commands operate.
+  public static final String SET_WITH_TTLS_NAME = "set with member TTLs";
+  public static final String ROARING_BITMAP_NAME = "Roaring bitmap";
+
+  /** The opcode that precedes a key that {@code BLESS} protects from eviction, since Redis 8.12. */
+  public static final int NO_EVICTION = 0xF1;
+
   /** The opcode that precedes metadata that a module has attached to a key, since Redis 8.6. */
   public static final int KEY_METADATA = 0xF3;
 
@@ -64,6 +97,22 @@ public final class RdbType {
       "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
   private RdbType() {}
+
+  /** Describes a type that the cache cannot store, or returns null. */
+  public static @Nullable String unsupported(int type, int version) {
+    String newType = RdbVersion.newType(type, version);
+    if (newType != null) {
+      return newType;
+    }
+    return switch (type) {
+      case VALKEY_PATH_HASH -> RdbVersion.isValkey(version) ? "path hash" : null;
+      case ARRAY -> "array";
+      case ROARING_BITMAP -> ROARING_BITMAP_NAME;
+      case SET_LISTPACK_WITH_TTLS, SET_WITH_TTLS -> SET_WITH_TTLS_NAME;
+      case RATE_LIMITER -> "GCRA rate limiter";
+      default -> null;
+    };
+  }
 
   /** Returns the name in a module type's id: nine characters of 6 bits, above a 10-bit version. */
   public static String moduleName(long id) {

@@ -24,19 +24,28 @@ public final class RdbVersion {
   public static final int REDIS_7_4 = 12;
 
   public static final int REDIS_8_8 = 14;
+  public static final int REDIS_8_12 = 17;
   public static final int VALKEY_9 = 80;
 
   /** The length of a file's header, which consists of a name and the version. */
   public static final int HEADER_BYTES = 9;
 
+  /** Type codes are assigned upward from 0, and opcodes downward from 255. */
+  private static final int FIRST_OPCODE = 0x80;
+
   private RdbVersion() {}
 
   /**
-   * Returns whether a version is newer than all that were known when this class was written. A new
-   * version adds types and leaves the layout of the others unchanged, so its known types are read.
+   * Returns whether a version may have types that are unknown here. A new version adds types and
+   * leaves the layout of the others unchanged, so its known types are read.
    */
-  public static boolean isNewer(int version) {
+  private static boolean isNewer(int version) {
     return version > (isValkey(version) ? VALKEY_9 : REDIS_8_8);
+  }
+
+  /** Returns whether a version has the opcodes that Redis introduced after release 8.8. */
+  public static boolean isAfterRedis88(int version) {
+    return isNewer(version) && !isValkey(version);
   }
 
   public static boolean isValkey(int version) {
@@ -46,9 +55,11 @@ public final class RdbVersion {
   /** Describes a type code that only a newer version can have defined, or returns null. */
   public static @Nullable String newType(int type, int version) {
     // Since their fork, Redis and Valkey assign type codes independently.
-    int lastKnown = isValkey(version) ? RdbType.VALKEY_HASH_WITH_TTLS : RdbType.ARRAY;
+    int lastOfRedis = version < REDIS_8_12 ? RdbType.COMPACT_HASH_WITH_ID : RdbType.RATE_LIMITER;
+    int lastKnown = isValkey(version) ? RdbType.VALKEY_PATH_HASH : lastOfRedis;
     boolean isNew = isNewer(version) && type > lastKnown && type != RdbType.KEY_METADATA;
-    return isNew ? "type " + type + " of RDB version " + version : null;
+    String kind = type < FIRST_OPCODE ? "type " : "opcode ";
+    return isNew ? kind + type + " of RDB version " + version : null;
   }
 
   /** Returns the first bytes of a file. */

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restores payloads dumped by Redis 7.0.15 and by this implementation. */
 class DumpCommandsTest {
@@ -176,7 +177,7 @@ class DumpCommandsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"15, 29", "81, 23"})
+  @CsvSource({"15, 33", "17, 37", "81, 24"})
   void restoresANewerRdbVersionUnlessTheValueTypeIsUnknown(int version, int newType) {
     byte[] known = new RdbOutput().type(RdbType.STRING).length(0).finish(version);
     assertThat(Payloads.unsupported(known)).isNull();
@@ -186,5 +187,56 @@ class DumpCommandsTest {
     String name = "type " + newType + " of RDB version " + version;
     assertThat(Payloads.unsupported(unknown)).isEqualTo(name);
     assertThat(restore("new", "0", unknown)).isEqualTo("-ERR Bad data format: unsupported " + name);
+  }
+
+  private static byte[] payload(String hex, int version) {
+    byte[] bytes = HexFormat.of().parseHex(hex.replace(" ", ""));
+    return new RdbOutput().raw(bytes, bytes.length).finish(version);
+  }
+
+  /** Each payload has the fields a and b, as a listpack or a list, and the values x and 7. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "1d 00 0d0d0000000200816102816202ff 0e0e000000030005018178020701ff",
+        "1d 01 02 0161 0162 0e0e000000030005018178020701ff",
+        "1f 00 0d0d0000000200816102816202ff 0178 c007",
+        "f1 1f 01 02 0161 0162 0178 c007"
+      })
+  void restoresACompactHash(String hex) {
+    byte[] payload = payload(hex, 17);
+    assertThat(Payloads.unsupported(payload)).isNull();
+    assertThat(Payloads.haveSameValue(payload, payload("04 02 0161 0178 0162 0137", 10), 0))
+        .isTrue();
+    assertThat(restore("k", "0", payload)).isEqualTo("+OK");
+    assertThat(redis.run("HMGET k a b")).isEqualTo("*2 $1 x $1 7");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "1d 01 01 0161 0e0e000000030005018178020701ff",
+        "1d 01 03 0161 0162 0163 0e0e000000030005018178020701ff",
+        "1d 01 01 0161 07070000000000ff",
+        "1f 01 02 0161 0161 0178 0178",
+        "1f 01 00",
+        "20 00 0178"
+      })
+  void rejectsACompactHashWhoseFieldsAndValuesDoNotMatch(String hex) {
+    assertThat(restore("k", "0", payload(hex, 17))).isEqualTo("-ERR Bad data format");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "21, 17, Roaring bitmap",
+    "22, 17, set with member TTLs",
+    "f1 23, 17, set with member TTLs",
+    "24, 17, GCRA rate limiter",
+    "17, 81, path hash",
+    "f0, 18, opcode 240 of RDB version 18"
+  })
+  void namesAnUnsupportedFeature(String hex, int version, String name) {
+    assertThat(Payloads.unsupported(payload(hex, version))).isEqualTo(name);
+    assertThat(restore("k", "0", payload(hex, version))).endsWith("unsupported " + name);
   }
 }
