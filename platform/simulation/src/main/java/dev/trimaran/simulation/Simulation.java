@@ -9,6 +9,7 @@ import dev.trimaran.base.random.SeededRandomness;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -26,6 +27,8 @@ import java.util.function.BooleanSupplier;
  * }</pre>
  */
 public final class Simulation {
+
+  private static final int[] MAX_JUMPS_MS = {1_000, 60_000, 3_600_000, 172_800_000};
 
   private final long seed;
   private final Scheduler scheduler = new Scheduler();
@@ -183,6 +186,17 @@ public final class Simulation {
     faults.describeFault("move the clock of node " + id + " by " + by.toMillis() + " ms");
     trace.record(id.value(), Trace.Kind.CLOCK, by.toMillis());
     node(id).clock.jump(by.toMillis());
+  }
+
+  /**
+   * Moves the wall clock forward or backward by up to a second, a minute, an hour or two days. One
+   * call in four moves the clocks of all nodes instead of only the given node's.
+   */
+  public void randomClockJump(NodeId id) {
+    var random = new SeededRandomness(randomness().nextLong());
+    int maxMs = MAX_JUMPS_MS[random.nextInt(MAX_JUMPS_MS.length)];
+    Duration by = Duration.ofMillis(random.nextInt(2 * maxMs) - maxMs);
+    (random.nextInt(4) == 0 ? nodes.keySet() : Set.of(id)).forEach(each -> clockJump(each, by));
   }
 
   /** Returns the fault injector for the network. */

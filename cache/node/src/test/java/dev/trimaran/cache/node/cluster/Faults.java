@@ -77,7 +77,7 @@ final class Faults {
         }
       }
       case 8 -> lasting("", "weather", this::weather, this::calm);
-      case 9 -> simulation.clockJump(id, Duration.ofMillis(random.nextInt(4000) - 2000));
+      case 9 -> simulation.randomClockJump(id);
       case 10 -> grow();
       case 11 -> shrink(name);
       case 12, 13 ->

@@ -185,7 +185,7 @@ final class EventCluster {
       }
       case 5 ->
           simulation.disk(victim).settings(DiskSettings.HEALTHY.slower(1 + random.nextInt(200)));
-      case 6 -> simulation.clockJump(victim, Duration.ofSeconds(random.nextInt(200) - 100));
+      case 6 -> simulation.randomClockJump(victim);
       case 7 -> {
         crash(victim);
         rot(victim);

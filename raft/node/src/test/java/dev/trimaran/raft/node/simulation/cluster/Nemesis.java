@@ -62,7 +62,7 @@ public final class Nemesis {
       case CLOCK_DRIFT -> drift(any);
       case CLOCK_JUMP -> {
         saw(CoveragePoint.CLOCK_CHANGED);
-        simulation.clockJump(any.id(), Duration.ofMillis(random.nextInt(200_000) - 100_000));
+        simulation.randomClockJump(any.id());
       }
       case SLOW_DISK -> slowDisk(any);
       case SYNC_FAILURE -> failSyncs(any);
