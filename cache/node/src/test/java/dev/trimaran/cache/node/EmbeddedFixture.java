@@ -9,11 +9,15 @@ import redis.clients.jedis.Jedis;
 /** An embedded cache with two databases, a manual clock and a client on its Redis port. */
 final class EmbeddedFixture implements AutoCloseable, Clock {
 
+  private static final long START_MS = 1_700_000_000_000L;
+
   final CacheNode node;
   final Cache<String, String> cache;
   final Jedis port;
 
-  volatile long nowMs = 1_700_000_000_000L;
+
+  /** Changing this value lets time pass on both clocks. */
+  volatile long nowMs = START_MS;
 
   /**
    * Runs whenever a thread reads the wall clock. An optimistic read does so between taking its
@@ -40,7 +44,7 @@ final class EmbeddedFixture implements AutoCloseable, Clock {
 
   @Override
   public long nanoTime() {
-    return System.nanoTime();
+    return System.nanoTime() + (nowMs - START_MS) * 1_000_000;
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.trimaran.cache.core.engine;
 import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.commands.spec.KeyArgument;
 import dev.trimaran.cache.core.commands.spec.KeyPositions;
+import dev.trimaran.cache.core.commands.spec.Timeout;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.store.keyspace.DatabaseKey;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
@@ -102,6 +103,19 @@ final class BlockedRequests {
     return byDeadline.isEmpty() || byDeadline.first().deadlineMs() > nowMs
         ? java.util.Optional.empty()
         : java.util.Optional.of(byDeadline.first());
+  }
+
+  /** Moves all timeouts by {@code ms}. */
+  void shift(long ms) {
+    for (BlockedRequest waiting : List.copyOf(byDeadline)) {
+      boolean isReady = ready.contains(waiting);
+      BlockedRequest moved = waiting.withDeadline(Timeout.shifted(waiting.deadlineMs(), ms));
+      remove(waiting);
+      add(moved);
+      if (isReady) {
+        ready.add(moved);
+      }
+    }
   }
 
   long nextDeadline() {

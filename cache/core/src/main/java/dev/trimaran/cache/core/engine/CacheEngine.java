@@ -286,6 +286,18 @@ public final class CacheEngine {
     databases.frozen(pauses.isActive(nowMs)); // The request may have started or ended a pause.
   }
 
+  /**
+   * Reports that the wall clock has jumped by {@code ms}, which is negative for a jump backward.
+   * Timeouts, pauses, loading leases and the ages of clients are durations, so they move with the
+   * clock. Expiry times are absolute, and stay.
+   */
+  public void clockJumped(long ms) {
+    runner.blocking().shift(ms);
+    pauses.shift(ms);
+    changes.leases.shift(ms);
+    sessions.all().forEach(session -> session.shiftTimes(ms));
+  }
+
   private void advance(long nowMs) {
     databases.now(nowMs);
     databases.frozen(pauses.isActive(nowMs));

@@ -5,6 +5,7 @@ import dev.trimaran.cache.core.commands.script.ScriptCache;
 import dev.trimaran.cache.core.commands.script.ScriptCommands;
 import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.commands.spec.Flag;
+import dev.trimaran.cache.core.commands.spec.Timeout;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.protocol.reply.ClientBudget;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
@@ -39,6 +40,13 @@ final class PausedRequests {
 
   void end() {
     untilMs = 0;
+  }
+
+  /** Moves the end of the pause by {@code ms}. */
+  void shift(long ms) {
+    if (untilMs > 0) {
+      untilMs = Timeout.shifted(untilMs, ms);
+    }
   }
 
   boolean isActive(long nowMs) {

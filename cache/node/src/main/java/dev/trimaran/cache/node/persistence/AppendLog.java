@@ -288,12 +288,15 @@ final class AppendLog {
   }
 
   void append(long nowMs, int database, Arguments request) {
+    if (nowMs < lastTimeMs || nowMs - lastTimeMs > Integer.MAX_VALUE) {
+      takeBatch(); // A time entry cannot express this jump of the clock, but a new frame can.
+    }
     int before = currentBatch.length();
     if (currentBatch.isEmpty()) {
       firstTimeMs = nowMs;
       lastTimeMs = nowMs;
     } else if (nowMs > lastTimeMs) {
-      currentBatch.advanceTime((int) Math.min(Integer.MAX_VALUE, nowMs - lastTimeMs));
+      currentBatch.advanceTime((int) (nowMs - lastTimeMs));
       lastTimeMs = nowMs;
     }
     currentBatch.add(database, request);

@@ -37,7 +37,7 @@ public final class Persistence {
   private final FreeSpace freeSpace;
   private final SnapshotRun run;
   private final ObsoleteFiles obsoleteFiles;
-  private final SnapshotSchedule schedule = new SnapshotSchedule();
+  private final SnapshotSchedule schedule;
   private Durability durability;
   private long generation;
   private long highest;
@@ -86,6 +86,7 @@ public final class Persistence {
     this.history = new FileHistory(disk);
     this.freeSpace = new FreeSpace(disk);
     this.clock = context.clock();
+    this.schedule = new SnapshotSchedule(clock);
     this.log = new AppendLog(disk, durability.sync(), context);
     this.buffers = context.buffers();
     this.run = new SnapshotRun(disk, source, context, new Outcome());
@@ -130,6 +131,7 @@ public final class Persistence {
     saved =
         SnapshotStats.initial(
             clock.currentTimeMillis(), imported ? 0 : source.changes(), found.snapshotBytes());
+    schedule.loaded();
     boolean savesImport =
         imported && !durability.savePoints().isEmpty() && !source.postponesSnapshots();
     if (durability.appendOnly() && !imported) {
@@ -279,9 +281,7 @@ public final class Persistence {
 
   /** Starts a snapshot for {@link #saveBarrier}. Any other snapshot replaces it. */
   public void saveReplicas() {
-    if (!durability.appendOnly()
-        && !run.isActive()
-        && SnapshotSchedule.mayTry(saved, clock.currentTimeMillis())) {
+    if (!durability.appendOnly() && !run.isActive() && schedule.mayTry(saved)) {
       LOG.info("this node has received replicas: starting a snapshot");
       isForReplicas = snapshot();
     }
@@ -315,9 +315,9 @@ public final class Persistence {
     return run.isActive();
   }
 
-  /** Returns the start time of the running snapshot, in milliseconds since the epoch. */
-  public long savingSinceMs() {
-    return startedMs;
+  /** Returns for how many milliseconds the running snapshot has run. */
+  public long savingMs() {
+    return schedule.runningMs();
   }
 
   /**
@@ -400,6 +400,7 @@ public final class Persistence {
     }
     long now = clock.currentTimeMillis();
     startedMs = now;
+    schedule.started();
     changesAtStart = source.changes();
     recordsAtStart = records;
     isSnapshotRequested = false;
@@ -479,9 +480,8 @@ public final class Persistence {
   public void everySecond() {
     log.everySecond();
     freeSpace.check(log.isOpen());
-    long now = clock.currentTimeMillis();
     // Each attempt on a full disk would open another log file.
-    if (run.isActive() || log.isFull() || !SnapshotSchedule.mayTry(saved, now)) {
+    if (run.isActive() || log.isFull() || !schedule.mayTry(saved)) {
       return;
     }
     beginLog();
@@ -489,7 +489,7 @@ public final class Persistence {
     if (isFailing()
         || isSnapshotRequested
         || !source.postponesSnapshots()
-            && (schedule.isDue(durability.savePoints(), saved, now, changes)
+            && (schedule.isDue(durability.savePoints(), changes)
                 || log.isOpen() && schedule.isLogTooLarge(saved, log().bytes()))) {
       snapshot();
     }
@@ -567,19 +567,24 @@ public final class Persistence {
   }
 
   private void succeeded() {
-    long now = clock.currentTimeMillis();
-    saved = saved.succeeded(startedMs, changesAtStart, now, run.bytes());
+    schedule.succeeded();
+    saved = saved.succeeded(startedMs, changesAtStart, schedule.runningMs(), run.bytes());
     savedRecords = recordsAtStart;
     hasBase = true;
     earlierBytes = 0;
     snapshot = generation;
-    LOG.info("snapshot of generation {} took {} ms", generation, now - startedMs);
+    LOG.info("snapshot of generation {} took {} ms", generation, saved.tookMs());
     long complete = generation;
     log.afterRecoverySteps(() -> obsoleteFiles.deleteBefore(complete));
   }
 
   private void failed(IOException e) {
-    LOG.error("a snapshot failed; previously persisted data is not affected", e);
+    if (isClosed) {
+      LOG.info("the running snapshot was canceled, because the node is shutting down");
+    } else {
+      LOG.error("a snapshot failed; previously persisted data is not affected", e);
+    }
+    schedule.failed();
     saved = saved.failed(clock.currentTimeMillis());
     snapshotLackedSpace = e instanceof DiskFullException;
     if (!hasBase) {

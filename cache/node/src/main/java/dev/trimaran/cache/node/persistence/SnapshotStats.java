@@ -20,8 +20,8 @@ public record SnapshotStats(
     return new SnapshotStats(nowMs, changes, 0, -1, 0, 0, bytes);
   }
 
-  SnapshotStats succeeded(long startedMs, long changesAtStart, long nowMs, long size) {
-    return new SnapshotStats(startedMs, changesAtStart, 0, nowMs - startedMs, count + 1, 0, size);
+  SnapshotStats succeeded(long startedMs, long changesAtStart, long durationMs, long size) {
+    return new SnapshotStats(startedMs, changesAtStart, 0, durationMs, count + 1, 0, size);
   }
 
   SnapshotStats failed(long nowMs) {

@@ -56,6 +56,11 @@ final class Alarm {
     return atMs < pendingMs;
   }
 
+  /** Makes the next request reschedule the timer. Called after the clock has jumped. */
+  void invalidate() {
+    pendingMs = NEVER;
+  }
+
   private void cancel() {
     if (pending != null) {
       pending.cancel(false);

@@ -49,6 +49,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -76,6 +77,7 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
       EngineLoop.ProcessContext process,
       BusyScript script,
       BackgroundWork background,
+      LongSupplier wallMs,
       Executor whenDurable,
       Runnable flushed) {}
 
@@ -482,8 +484,13 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
     }
   }
 
+  @Override
+  public void clockJumped() {
+    setTime();
+  }
+
   private void setTime() {
-    node.time(monotonicMs(), clock.currentTimeMillis());
+    node.time(monotonicMs(), context.wallMs().getAsLong());
   }
 
   private long monotonicMs() {

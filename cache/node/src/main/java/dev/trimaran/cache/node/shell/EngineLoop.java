@@ -23,7 +23,6 @@ import dev.trimaran.cache.core.protocol.session.Outbox;
 import dev.trimaran.cache.core.server.ServerFigures;
 import dev.trimaran.cache.core.store.Store;
 import dev.trimaran.cache.core.store.StoreConfig;
-import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import dev.trimaran.cache.core.store.packed.ValueLimits;
 import dev.trimaran.cache.node.cluster.ClusterSetup;
 import dev.trimaran.cache.node.execution.DirectReads;
@@ -79,7 +78,7 @@ public final class EngineLoop implements RequestHandler {
   private final LuaInterpreter interpreter;
   private final BusyScript script;
   private final BackgroundWork background;
-  private final Alarm alarm;
+  private final EngineTimer timer;
   private final InProcessClients inProcess;
   private final DurabilityQueue durabilityQueue = new DurabilityQueue();
   private final CacheShutdown shutdown;
@@ -94,7 +93,6 @@ public final class EngineLoop implements RequestHandler {
   private @Nullable Persistence persistence;
   private @Nullable CacheListener listener;
   private final ValueLimits limits = new ValueLimits();
-  private long nowMs;
   private boolean timeIsFresh;
   private boolean closed;
   private long commands;
@@ -147,6 +145,7 @@ public final class EngineLoop implements RequestHandler {
                     context,
                     shell.script,
                     shell.background,
+                    shell::readClock,
                     shell::whenDurable,
                     shell::flushed),
                 store,
@@ -173,7 +172,7 @@ public final class EngineLoop implements RequestHandler {
     process =
         new CacheProcess(
             saves,
-            new ProcessInfo(clock::currentTimeMillis, context.randomness()),
+            new ProcessInfo(clock::nanoTime, context.randomness()),
             new Microseconds(clock),
             script);
     role = roles.apply(this, EntryMemory.config(config.memory()));
@@ -182,7 +181,8 @@ public final class EngineLoop implements RequestHandler {
     inProcess = new InProcessClients(this, loop, script, engine, storeLock);
     parameters = new NodeParameters(engine.settings());
     memory = new EntryMemory(engine.databases(), heap);
-    alarm = new Alarm(loop, background, this::tick);
+    Alarm alarm = new Alarm(loop, background, this::tick);
+    timer = new EngineTimer(clock, engine, alarm, script::isBusy, role::clockJumped);
   }
 
   private ClusterNode.EngineParts createEngine(
@@ -235,12 +235,7 @@ public final class EngineLoop implements RequestHandler {
       saves.attach(active, durabilityQueue);
       process.attach(
           active,
-          new PersistenceInfo(
-              active,
-              clock::currentTimeMillis,
-              engine::changes,
-              saves::isScheduled,
-              engine.databases()),
+          new PersistenceInfo(active, engine::changes, saves::isScheduled, engine.databases()),
           new LogLoader(active, EntryMemory.unlimited(config.memory()), clock, randomness, heap));
     } else {
       Checks.argument(!config.durability().appendOnly(), "the append-only log requires a disk");
@@ -261,14 +256,16 @@ public final class EngineLoop implements RequestHandler {
     repeat(this::everySecond, 0, 1000);
     ClientMemory clients = new ClientMemory(engine, serving, heap);
     repeat(() -> checkClients(clients), CLIENT_CHECK_MS, CLIENT_CHECK_MS);
-    alarm.wakeAt(deadline(), clock.currentTimeMillis());
+    timer.read();
+    timer.schedule();
     role.loaded(persistence);
     storeLock.refresh();
   }
 
   private void checkClients(ClientMemory clients) {
-    if (clients.enforce()) {
-      tick(); // Sends the invalidation messages.
+    timer.read(); // Detects a jump of the clock while no client sends requests.
+    if (clients.enforce() || timer.needsScheduling()) {
+      tick(); // Sends the invalidation messages, and sets the alarm.
     }
     restrictsAccess =
         (role instanceof ClusterLoop cluster && !cluster.node().router().hasClusterSettings())
@@ -297,7 +294,7 @@ public final class EngineLoop implements RequestHandler {
   @Override
   public void opened(Connection connection) {
     if (!script.isBusy()) {
-      storeLock.locked(() -> engine.databases().now(clock.currentTimeMillis()));
+      storeLock.locked(() -> engine.databases().now(timer.read()));
     }
     Outbox outbox = new ConnectionOutbox(connection, this::isWaiting);
     connection.attach(role.open(connection, outbox));
@@ -306,13 +303,13 @@ public final class EngineLoop implements RequestHandler {
   @Override
   public boolean request(Connection connection, Arguments arguments) {
     if (!timeIsFresh) {
-      nowMs = clock.currentTimeMillis();
+      timer.read();
       timeIsFresh = true;
     }
     commands++;
     storeLock.lock();
     try {
-      return role.request(client(connection), arguments, connection.reply(), nowMs)
+      return role.request(client(connection), arguments, connection.reply(), timer.lastMs())
           && !isWaiting(connection);
     } finally {
       storeLock.unlock();
@@ -351,7 +348,7 @@ public final class EngineLoop implements RequestHandler {
       return true;
     }
     engine.endBatch();
-    alarm.wakeAt(deadline(), nowMs);
+    timer.schedule();
     Persistence active = persistence;
     boolean safe = active == null || active.settle();
     if (saves.holdsReplies(connection)) {
@@ -435,19 +432,18 @@ public final class EngineLoop implements RequestHandler {
   }
 
   boolean needsEarlierAlarm() {
-    return alarm.isLaterThan(deadline());
+    return timer.needsScheduling();
   }
 
   /** Returns the current time, which applies to the next burst of in-process requests. */
   long readClock() {
-    nowMs = clock.currentTimeMillis();
-    return nowMs;
+    return timer.read();
   }
 
   /** Called after a burst of in-process requests, which may have unblocked other clients. */
   void endInProcessBurst() {
     engine.endBatch();
-    alarm.wakeAt(deadline(), nowMs);
+    timer.schedule();
     if (listener != null) {
       listener.catchUp();
     }
@@ -467,7 +463,8 @@ public final class EngineLoop implements RequestHandler {
   void flushed() {
     if (!process.isReplaying()) {
       settle();
-      alarm.wakeAt(deadline(), clock.currentTimeMillis());
+      timer.read();
+      timer.schedule();
     }
   }
 
@@ -476,18 +473,12 @@ public final class EngineLoop implements RequestHandler {
     return inProcess.listen(sink);
   }
 
-  private long deadline() {
-    long next = engine.nextTick();
-    return next == Keyspace.NO_EXPIRY ? Alarm.NEVER : next;
-  }
-
   private void tick() {
     script.runOrDefer(() -> {
-      nowMs = clock.currentTimeMillis();
-      storeLock.locked(() -> engine.tick(nowMs));
+      storeLock.locked(() -> engine.tick(timer.read()));
       role.changed();
       settle();
-      alarm.wakeAt(deadline(), nowMs);
+      timer.schedule();
     });
   }
 

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 final class PersistenceInfo {
 
   private final Persistence persistence;
-  private final LongSupplier nowMs;
   private final LongSupplier changes;
   private final BooleanSupplier isScheduled;
   private final long loaded;
@@ -28,12 +27,10 @@ final class PersistenceInfo {
    */
   PersistenceInfo(
       Persistence persistence,
-      LongSupplier nowMs,
       LongSupplier changes,
       BooleanSupplier isScheduled,
       Databases restored) {
     this.persistence = persistence;
-    this.nowMs = nowMs;
     this.changes = changes;
     this.isScheduled = isScheduled;
     expired = restored.expired();
@@ -87,7 +84,7 @@ final class PersistenceInfo {
   }
 
   private String current(boolean running) {
-    return running ? seconds(nowMs.getAsLong() - persistence.savingSinceMs()) : "-1";
+    return running ? seconds(persistence.savingMs()) : "-1";
   }
 
   private static String seconds(long ms) {

@@ -88,14 +88,14 @@ final class ProcessInfo {
   private final Sample<Long> systemBytes =
       new Sample<>(MEMORY_AGE_NANOS, () -> system().getTotalMemorySize());
   private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-  private final LongSupplier nowMs;
-  private final long startedMs;
+  private final LongSupplier nanoTime;
+  private final long startedNanos;
   private final String runId;
   private final String replicationId;
 
-  ProcessInfo(LongSupplier nowMs, Randomness randomness) {
-    this.nowMs = nowMs;
-    startedMs = nowMs.getAsLong();
+  ProcessInfo(LongSupplier nanoTime, Randomness randomness) {
+    this.nanoTime = nanoTime;
+    startedNanos = nanoTime.getAsLong();
     runId = id(randomness);
     replicationId = id(randomness);
   }
@@ -136,7 +136,7 @@ final class ProcessInfo {
   }
 
   private long upMs() {
-    return Math.max(0, nowMs.getAsLong() - startedMs);
+    return (nanoTime.getAsLong() - startedNanos) / 1_000_000;
   }
 
   private String heap(String field) {

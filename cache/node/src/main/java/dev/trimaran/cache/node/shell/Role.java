@@ -92,6 +92,9 @@ public sealed interface Role permits Standalone, ClusterLoop {
   /** Called after the engine's timer has run, which may have expired or evicted keys. */
   void changed();
 
+  /** Called after the wall clock has jumped. */
+  default void clockJumped() {}
+
   /**
    * Called when the append-only log has advanced or has found its disk full. Returns the number of
    * logged requests for which output no longer needs to wait.

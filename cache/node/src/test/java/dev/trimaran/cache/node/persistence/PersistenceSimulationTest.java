@@ -36,7 +36,7 @@ final class PersistenceSimulationTest {
 
   private static final NodeId NODE = new NodeId(1);
   private static final int SEEDS = Seeds.count(Soak.size(30, 60));
-  private static final long START_MS = 1_000_000;
+  private static final long START_MS = 1_000_000_000_000L;
 
   /** A request as it was sent. */
   private record Sent(long timeMs, int database, Arguments request) {}
@@ -83,6 +83,9 @@ final class PersistenceSimulationTest {
   private final List<List<Sent>> bursts = new ArrayList<>();
   private long now = START_MS;
 
+  /** The latest time before any jump. A restart uses it, because a crash may lose the reads. */
+  private long latest;
+
   private Arguments request(Randomness random) {
     String key = "k" + random.nextInt(12);
     String word = "w" + random.nextInt(6);
@@ -107,6 +110,9 @@ final class PersistenceSimulationTest {
   private void burst(Life life, Randomness random) {
     now += random.nextInt(3);
     List<Sent> sent = new ArrayList<>();
+    if (random.nextInt(40) == 0) {
+      jump(sent, random);
+    }
     for (int i = random.nextInt(5); i > 0; i--) {
       sent.add(new Sent(now, random.nextInt(2), request(random)));
     }
@@ -114,6 +120,19 @@ final class PersistenceSimulationTest {
     sent.add(new Sent(now, 1, Arguments.of("SET", "burst", number)));
     bursts.add(sent);
     sent.forEach(each -> life.machine.run(each.timeMs(), each.database(), each.request()));
+  }
+
+  /**
+   * Moves the wall clock by some milliseconds, by minutes or by months. Reads first remove what has
+   * expired, as the timer of a real cache would.
+   */
+  private void jump(List<Sent> sent, Randomness random) {
+    for (int i = 0; i < 24; i++) {
+      sent.add(new Sent(now, i % 2, Arguments.of("HLEN", "k" + i / 2)));
+      sent.add(new Sent(now, i % 2, Arguments.of("HLEN", "hk" + i / 2)));
+    }
+    latest = Math.max(latest, now);
+    now += (random.nextInt(200) - 100L) << (13 * random.nextInt(3));
   }
 
   /** Returns the state after {@code count} batches without any failure. */
@@ -132,6 +151,7 @@ final class PersistenceSimulationTest {
     long certain = 0;
     try {
       for (int lives = 0; lives < 6; lives++) {
+        now = Math.max(now, latest);
         boolean logging = durability.appendOnly() && !(switching && random.nextInt(2) == 0);
         Life life =
             new Life(
@@ -302,6 +322,7 @@ final class PersistenceSimulationTest {
             }
             simulation.crash(NODE);
             Life next = new Life(simulation.world(NODE), none);
+            test.now = Math.max(test.now, test.latest);
             next.machine.databases().now(test.now);
             assertThat(next.machine.state()).isEqualTo(test.expected(next.reached()));
             restored.addAndGet(next.reached());

@@ -158,6 +158,13 @@ public final class Leases implements PeriodicTask {
     }
   }
 
+  /** Moves the end of every lease by {@code ms}. */
+  public void shift(long ms) {
+    byKey.replaceAll((key, lease) -> new Lease(key, lease.token(), lease.endMs() + ms));
+    byEnd.clear();
+    byEnd.addAll(byKey.values());
+  }
+
   @Override
   public int run(Databases databases, Effects effects, int max) {
     int ended = 0;

@@ -55,4 +55,11 @@ public final class Timeout {
     }
     return ms == 0 ? 0 : call.now() + ms;
   }
+
+  /**
+   * Moves a deadline by {@code ms} without an overflow. The result is never 0, which means none.
+   */
+  public static long shifted(long deadlineMs, long ms) {
+    return Math.max(1, deadlineMs + Math.min(ms, Long.MAX_VALUE - deadlineMs));
+  }
 }

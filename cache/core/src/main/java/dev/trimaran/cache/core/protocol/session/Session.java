@@ -278,6 +278,12 @@ public final class Session {
     lastRequestMs = nowMs;
   }
 
+  /** Keeps the client's age and idle time when the wall clock jumps by {@code ms}. */
+  public void shiftTimes(long ms) {
+    connectedAtMs += ms;
+    lastRequestMs += ms;
+  }
+
   /** Returns the time of the client's last request. */
   public long lastRequestMs() {
     return lastRequestMs;
