@@ -62,7 +62,7 @@ public final class KvApi implements AutoCloseable {
     hub = machine.watches();
     hub.onCatchUpWanted(new BackgroundTask(() -> hub.catchUp(CHANGES_PER_SLICE))::wake);
     LeaderMonitor leader = new LeaderMonitor(node, limits, clock.nanoTime());
-    LeaderLeases leases = new LeaderLeases(services, clock);
+    LeaderLeases leases = new LeaderLeases(services, clock, config.membership()::list);
     machine.leases().setListener(leases);
     node.onRoleChange(leases::roleChanged);
     node.onAsk(leases::answer);

@@ -13,12 +13,16 @@ import dev.trimaran.raft.kv.lease.LeaseTable;
 import dev.trimaran.raft.kv.machine.KvCommand;
 import dev.trimaran.raft.kv.model.KvCounters.Counter;
 import dev.trimaran.raft.kv.model.KvError;
+import dev.trimaran.raft.node.model.ClusterMember;
+import dev.trimaran.raft.node.model.DiskPriority;
+import dev.trimaran.raft.node.model.MemberList;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +38,13 @@ final class LeaderLeases implements LeaseTable.Listener {
   private static final int REVOKED_PER_TICK = 500;
 
   private static final int CHECKPOINTS_PER_TICK = 1_000;
+
+  /**
+   * The first protocol release (0.9.0) that checks the term of a checkpoint, and that acknowledges
+   * a renewal only after it has cleared the checkpoint. Early checkpoints are safe only with both.
+   */
+  private static final int RELEASE_WITH_EARLY_CHECKPOINTS = 4;
+
   private static final Duration ASK_TIMEOUT = Duration.ofSeconds(1);
   private static final long RETRY_MS = 50;
 
@@ -44,12 +55,17 @@ final class LeaderLeases implements LeaseTable.Listener {
 
   private final ServiceContext services;
   private final Clock clock;
+  private final Supplier<MemberList> members;
   private final LeaseClock leases = new LeaseClock();
 
   /** The term in which the lease timers were last started. */
   private volatile long timersTerm;
 
-  LeaderLeases(ServiceContext services, Clock clock) {
+  /** Whether all members had {@link #RELEASE_WITH_EARLY_CHECKPOINTS} when the timers started. */
+  private boolean isUpgraded;
+
+  LeaderLeases(ServiceContext services, Clock clock, Supplier<MemberList> members) {
+    this.members = members;
     this.services = services;
     this.clock = clock;
   }
@@ -62,10 +78,27 @@ final class LeaderLeases implements LeaseTable.Listener {
     if (view.role() != Role.LEADER) {
       leases.demote();
     } else if (!leases.isPrimary() || view.term() > timersTerm) {
-      long extra = services.limits().electionTimeout().toNanos();
-      leases.promote(clock.nanoTime(), services.reader()::leases, extra);
-      timersTerm = view.term();
+      leases.demote();
+      // Until the earlier terms are applied, a lease may show a checkpoint that has been cleared.
+      services.node().readIndex().thenRun(() -> startTimers(view.term()));
     }
+  }
+
+  private synchronized void startTimers(long term) {
+    View view = services.node().view();
+    if (view.role() != Role.LEADER || view.term() != term || leases.isPrimary()) {
+      return;
+    }
+    isUpgraded =
+        members.get().members().stream()
+            .filter(member -> member.state() != ClusterMember.State.REMOVED)
+            .allMatch(member -> member.release() >= RELEASE_WITH_EARLY_CHECKPOINTS);
+    leases.promote(
+        clock.nanoTime(),
+        services.reader()::leases,
+        services.limits().electionTimeout().toNanos(),
+        isUpgraded ? LeaseClock.FIRST_CHECKPOINT_NANOS : LeaseClock.CHECKPOINT_INTERVAL_NANOS);
+    timersTerm = term;
   }
 
   @Override
@@ -82,7 +115,7 @@ final class LeaderLeases implements LeaseTable.Listener {
    * Revokes expired leases and writes checkpoints (log entries that record the remaining TTL of
    * leases). Does nothing while the CORRUPT alarm is active. Called several times per second.
    */
-  void tick() {
+  synchronized void tick() {
     roleChanged(services.node().view());
     if (!leases.isPrimary() || services.alarmError() != null) {
       return;
@@ -95,16 +128,26 @@ final class LeaderLeases implements LeaseTable.Listener {
     }
     List<LeaseCheckpoint> checkpoints = leases.checkpoints(now, CHECKPOINTS_PER_TICK);
     if (!checkpoints.isEmpty()) {
-      checkpoint(checkpoints);
+      var request = LeaseCheckpointRequest.newBuilder();
+      if (isUpgraded) {
+        request.addCheckpointsBuilder().setRemainingTTL(term); // The ID 0 marks the term.
+      }
+      request.addAllCheckpoints(checkpoints);
+      services.node().propose(KvCommand.leaseCheckpoint(request.build()));
     }
   }
 
-  private void checkpoint(List<LeaseCheckpoint> checkpoints) {
-    services
-        .node()
-        .propose(
-            KvCommand.leaseCheckpoint(
-                LeaseCheckpointRequest.newBuilder().addAllCheckpoints(checkpoints).build()));
+  /** Synchronized with {@link #tick}, so that the removal follows the checkpoint in the log. */
+  private synchronized CompletableFuture<?> clearCheckpoint(long id) {
+    return leases.cleared(
+        id,
+        () -> {
+          var request = LeaseCheckpointRequest.newBuilder();
+          request.addCheckpointsBuilder().setID(id);
+          return services
+              .node()
+              .propose(KvCommand.leaseCheckpoint(request.build()), DiskPriority.DELETION);
+        });
   }
 
   /** Returns the IDs of all leases. On the leader, they are sorted by expiry time. */
@@ -172,11 +215,10 @@ final class LeaderLeases implements LeaseTable.Listener {
     if (state == null || kind != RENEW && state.getTTL() >= 0) {
       return CompletableFuture.<@Nullable LeaseTimeToLiveResponse>completedFuture(state);
     }
-    // The only member of a cluster cannot have been deposed.
     CompletableFuture<?> confirmed =
-        services.node().isCurrent()
-            ? CompletableFuture.completedFuture(null)
-            : services.node().readIndex();
+        kind == RENEW && state.getTTL() >= 0
+            ? clearCheckpoint(request.getID()).thenCompose(unused -> confirmLeadership())
+            : confirmLeadership();
     return confirmed.handle((index, failure) -> {
       // A deposed leader obtains its read index from its successor, so success is not enough.
       if (failure != null || services.node().view().term() != term) {
@@ -184,6 +226,13 @@ final class LeaderLeases implements LeaseTable.Listener {
       }
       return state.getTTL() >= 0 ? state : localState(kind, request);
     });
+  }
+
+  private CompletableFuture<?> confirmLeadership() {
+    // The only member of a cluster cannot have been deposed.
+    return services.node().isCurrent()
+        ? CompletableFuture.completedFuture(null)
+        : services.node().readIndex();
   }
 
   private CompletableFuture<LeaseTimeToLiveResponse> retry(
@@ -217,11 +266,6 @@ final class LeaderLeases implements LeaseTable.Listener {
     response.setTTL(remaining.getAsLong()).setGrantedTTL(lease.ttlSeconds());
     if (kind == RENEW) {
       services.reader().counters().add(Counter.LEASES_RENEWED, 1);
-    }
-    if (kind == RENEW && lease.remainingSeconds() > 0) {
-      // A checkpoint in the log holds the remaining TTL from before this renewal. Clear it, or the
-      // next leader would restore that shorter TTL.
-      checkpoint(List.of(LeaseCheckpoint.newBuilder().setID(id).build()));
     }
     return response.build();
   }

@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.PriorityQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when leases expire. The lease clock is active only on the leader, keeps its state in
@@ -17,8 +19,14 @@ import java.util.function.Supplier;
  *
  * <p>A <em>checkpoint</em> is a log entry that records the remaining TTL of a lease. A new leader
  * restarts the timer of each lease with the TTL from its last checkpoint, or with the full TTL if
- * there is no checkpoint. It also adds one election timeout, so that a leader change never shortens
- * a lease. All times are values of {@code Clock.nanoTime()}. This class is thread-safe.
+ * there is no checkpoint. It adds one election timeout to a full TTL, as etcd does.
+ *
+ * <p>etcd writes a checkpoint only every five minutes, so frequent elections keep an abandoned
+ * lease alive. Here, a new leader writes checkpoints after 1, 2, 4 and more seconds for each lease
+ * that has not been renewed in its term. At least about half of each term thus counts toward the
+ * TTL.
+ *
+ * <p>All times are values of {@code Clock.nanoTime()}. This class is thread-safe.
  */
 final class LeaseClock {
 
@@ -27,6 +35,11 @@ final class LeaseClock {
 
   /** The interval between checkpoints of a long-lived lease. */
   static final long CHECKPOINT_INTERVAL_NANOS = 300 * NANOS_PER_SECOND;
+
+  /** The time from an election to the first checkpoint of a lease that is not renewed. */
+  static final long FIRST_CHECKPOINT_NANOS = NANOS_PER_SECOND;
+
+  private static final CompletableFuture<?> NO_CHECKPOINT = CompletableFuture.completedFuture(null);
 
   /** How long to wait for an expired lease to be revoked before reporting it as expired again. */
   private static final long RETRY_NANOS = 3 * NANOS_PER_SECOND;
@@ -41,11 +54,13 @@ final class LeaseClock {
     private long expiry;
     private long checkpoint;
 
-    LeaseTimers(long id, long ttlSeconds, long expiry, long checkpoint) {
+    /** The removal of the lease's last checkpoint from the log, or null if none was proposed. */
+    private @Nullable CompletableFuture<?> clearing;
+
+    LeaseTimers(long id, long ttlSeconds, long expiry) {
       this.id = id;
       this.ttlSeconds = ttlSeconds;
       this.expiry = expiry;
-      this.checkpoint = checkpoint;
     }
   }
 
@@ -59,6 +74,7 @@ final class LeaseClock {
   private final PriorityQueue<Due> expiries = queue();
   private final PriorityQueue<Due> checkpoints = queue();
   private boolean isPrimary;
+  private long promotedAt;
 
   private static PriorityQueue<Due> queue() {
     return new PriorityQueue<>((a, b) -> Long.signum(a.at() - b.at()));
@@ -69,16 +85,19 @@ final class LeaseClock {
   }
 
   /**
-   * Starts the timers of all leases when this node becomes the leader. Each lease is extended by
-   * {@code extraNanos}.
+   * Starts the timers of all leases when this node becomes the leader. Each lease without a
+   * checkpoint is extended by {@code extraNanos}.
    *
    * @param leases supplies the existing leases; the supplier is called only after this clock has
    *     started to record new grants, so that no lease is missed
+   * @param checkpointNanos the time until the first checkpoints
    */
-  synchronized void promote(long now, Supplier<List<Lease>> leases, long extraNanos) {
+  synchronized void promote(
+      long now, Supplier<List<Lease>> leases, long extraNanos, long checkpointNanos) {
     demote();
     isPrimary = true;
-    leases.get().forEach(lease -> start(lease, now, extraNanos));
+    promotedAt = now;
+    leases.get().forEach(lease -> start(lease, now, extraNanos, checkpointNanos));
   }
 
   /** Stops the timers of all leases when this node is no longer the leader. */
@@ -92,7 +111,7 @@ final class LeaseClock {
   /** Starts the timer of a newly granted lease. */
   synchronized void granted(Lease lease, long now) {
     if (isPrimary && !running.containsKey(lease.id())) {
-      start(lease, now, 0);
+      start(lease, now, 0, CHECKPOINT_INTERVAL_NANOS);
     }
   }
 
@@ -113,23 +132,20 @@ final class LeaseClock {
     return expiries.size() + checkpoints.size();
   }
 
-  private void start(Lease lease, long now, long extraNanos) {
-    long seconds = lease.remainingSeconds() > 0 ? lease.remainingSeconds() : lease.ttlSeconds();
-    LeaseTimers started =
-        new LeaseTimers(
-            lease.id(), lease.ttlSeconds(), now + nanos(seconds) + extraNanos, checkpointAt(now));
+  private void start(Lease lease, long now, long extraNanos, long checkpointNanos) {
+    boolean hasCheckpoint = lease.remainingSeconds() > 0;
+    long remaining =
+        hasCheckpoint ? nanos(lease.remainingSeconds()) : nanos(lease.ttlSeconds()) + extraNanos;
+    LeaseTimers started = new LeaseTimers(lease.id(), lease.ttlSeconds(), now + remaining);
+    started.clearing = hasCheckpoint ? null : NO_CHECKPOINT;
     running.put(lease.id(), started);
     expiries.add(new Due(lease.id(), started.expiry));
-    scheduleCheckpoint(started, now);
+    scheduleCheckpoint(started, now, checkpointNanos);
   }
 
-  private static long checkpointAt(long now) {
-    return now + CHECKPOINT_INTERVAL_NANOS;
-  }
-
-  private void scheduleCheckpoint(LeaseTimers lease, long now) {
-    if (lease.expiry - now > CHECKPOINT_INTERVAL_NANOS) {
-      lease.checkpoint = checkpointAt(now);
+  private void scheduleCheckpoint(LeaseTimers lease, long now, long delayNanos) {
+    lease.checkpoint = now + delayNanos;
+    if (lease.expiry - now > delayNanos) {
       checkpoints.add(new Due(lease.id, lease.checkpoint));
     }
     if (needsCleanup(checkpoints)) {
@@ -160,8 +176,25 @@ final class LeaseClock {
       return OptionalLong.empty();
     }
     lease.expiry = now + nanos(lease.ttlSeconds);
-    scheduleCheckpoint(lease, now);
+    scheduleCheckpoint(lease, now, CHECKPOINT_INTERVAL_NANOS);
     return OptionalLong.of(lease.ttlSeconds);
+  }
+
+  /**
+   * Returns a future that completes once the log has no checkpoint of a renewed lease. Until then,
+   * the next leader could restore the shorter TTL from before the renewal.
+   *
+   * @param clear proposes the removal of the checkpoint, if that is necessary
+   */
+  synchronized CompletableFuture<?> cleared(long id, Supplier<CompletableFuture<?>> clear) {
+    LeaseTimers lease = running.get(id);
+    if (lease == null) {
+      return NO_CHECKPOINT;
+    }
+    if (lease.clearing == null || lease.clearing.isCompletedExceptionally()) {
+      lease.clearing = clear.get().thenRun(() -> {});
+    }
+    return lease.clearing;
   }
 
   /** Returns the remaining TTL in whole seconds (at least 0), or empty if the lease is unknown. */
@@ -205,9 +238,7 @@ final class LeaseClock {
     return ids;
   }
 
-  /**
-   * Returns checkpoints for up to {@code limit} long-lived leases that are due for a checkpoint.
-   */
+  /** Returns checkpoints for up to {@code limit} leases that are due for a checkpoint. */
   synchronized List<LeaseCheckpoint> checkpoints(long now, int limit) {
     List<LeaseCheckpoint> due = new ArrayList<>();
     while (due.size() < limit && !checkpoints.isEmpty() && checkpoints.peek().at() - now <= 0) {
@@ -221,7 +252,8 @@ final class LeaseClock {
               .setID(lease.id)
               .setRemainingTTL(Math.max(1, Math.ceilDiv(lease.expiry - now, NANOS_PER_SECOND)))
               .build());
-      scheduleCheckpoint(lease, now);
+      lease.clearing = null;
+      scheduleCheckpoint(lease, now, Math.min(now - promotedAt, CHECKPOINT_INTERVAL_NANOS));
     }
     return due;
   }

@@ -44,9 +44,10 @@ final class TokenExpiry {
   boolean use(Token token) {
     long now = clock.nanoTime();
     Long last = lastUse.get(token.id());
+    // The absolute value keeps a clock that was set back from extending a token's life.
     boolean isLive =
         last == null
-            ? clock.currentTimeMillis() - token.issuedMillis() < ttl.toMillis()
+            ? Math.abs(clock.currentTimeMillis() - token.issuedMillis()) < ttl.toMillis()
             : isRecent(last, now);
     if (isLive && (last != null || lastUse.size() < maxTokens)) {
       lastUse.put(token.id(), now);

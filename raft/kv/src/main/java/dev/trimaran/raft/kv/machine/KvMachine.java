@@ -169,7 +169,7 @@ public final class KvMachine implements StateMachine {
       case KvCommand.LEASE_GRANT -> grant(LeaseGrantRequest.parseFrom(in), access);
       case KvCommand.LEASE_REVOKE -> revoke(kind, LeaseRevokeRequest.parseFrom(in).getID(), access);
       case KvCommand.LEASE_EXPIRE -> expire(term, body);
-      case KvCommand.LEASE_CHECKPOINT -> checkpoint(LeaseCheckpointRequest.parseFrom(in));
+      case KvCommand.LEASE_CHECKPOINT -> checkpoint(term, LeaseCheckpointRequest.parseFrom(in));
       case KvCommand.ALARM -> alarm(AlarmRequest.parseFrom(in), access);
       case KvCommand.AUTH_CHANGE -> {
         var bytes = new ByteArrayInputStream(body.array(), body.position(), body.remaining());
@@ -305,8 +305,15 @@ public final class KvMachine implements StateMachine {
     return ok(kind, LeaseRevokeResponse.getDefaultInstance());
   }
 
-  private KvResult checkpoint(LeaseCheckpointRequest request) {
+  /**
+   * Records remaining TTLs. A first entry with the ID 0 holds the term in which they were measured.
+   * They have no effect in any other term, whose leader may have renewed the leases.
+   */
+  private KvResult checkpoint(long term, LeaseCheckpointRequest request) {
     for (var checkpoint : request.getCheckpointsList()) {
+      if (checkpoint.getID() == 0 && checkpoint.getRemainingTTL() != term) {
+        break;
+      }
       LeaseTable.Lease lease = leases.get(checkpoint.getID());
       if (lease != null) {
         leases.set(

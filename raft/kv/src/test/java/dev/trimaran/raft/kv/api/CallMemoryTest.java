@@ -378,7 +378,8 @@ class CallMemoryTest {
   @Test
   void renewalsAndRevocationsLeaveNoTimersBehind() {
     var clock = new LeaseClock();
-    clock.promote(0, () -> List.of(new LeaseTable.Lease(1, 1000, 0)), 0);
+    clock.promote(
+        0, () -> List.of(new LeaseTable.Lease(1, 1000, 0)), 0, LeaseClock.FIRST_CHECKPOINT_NANOS);
     for (int now = 0; now < 10_000; now++) {
       clock.renew(1, now);
       clock.granted(new LeaseTable.Lease(2, 1000, 0), now);

@@ -244,6 +244,8 @@ class LoginTest {
     assertThat(expiry.use(issued("next", 22_000))).isTrue();
     seconds.set(38);
     assertThat(expiry.use(issued("next", 22_000))).isTrue();
+    assertThat(expiry.use(issued("from a node that is slightly ahead", 40_000))).isTrue();
+    assertThat(expiry.use(issued("from before the clock was set back", 3_600_000))).isFalse();
   }
 
   private static Token issued(String user, long millis) {
