@@ -28,6 +28,9 @@ final class Outbox {
   private static final Backoff RETRY_BACKOFF =
       new Backoff(Duration.ofMillis(200), Duration.ofMinutes(5), Integer.MAX_VALUE);
 
+  /** No delay is this long. An effect with a longer one is due, because the clock was set back. */
+  private static final Duration MAX_DELAY = RETRY_BACKOFF.longest().plusMinutes(1);
+
   /**
    * Selects the effects that are due for delivery, in order. Two kinds of effect are excluded:
    * effects produced by a rebuild that has not finished, and effects that must wait because an
@@ -38,9 +41,10 @@ final class Outbox {
       SELECT o.generation, o.event_position, o.ordinal, o.stream, o.topic, o.payload,
         o.attempts, o.due_ms
       FROM trimaran_outbox o JOIN trimaran_projections p ON p.name = o.projection
-      WHERE o.projection = ? AND o.due_ms <= ? AND o.generation <= p.generation AND NOT EXISTS (
+      WHERE o.projection = ? AND o.due_ms NOT BETWEEN ? AND ? AND o.generation <= p.generation
+      AND NOT EXISTS (
         SELECT 1 FROM trimaran_outbox e
-        WHERE e.projection = o.projection AND e.stream = o.stream AND e.due_ms > ?
+        WHERE e.projection = o.projection AND e.stream = o.stream AND e.due_ms BETWEEN ? AND ?
           AND e.event_position <= o.event_position AND e.generation <= p.generation)
       ORDER BY o.event_position, o.ordinal LIMIT 500\
       """;
@@ -126,8 +130,10 @@ final class Outbox {
   }
 
   private List<Row> due(Connection db) throws SQLException {
-    long now = clock.millis();
-    List<Row> rows = Database.query(db, SELECT_DUE_EFFECTS, this::row, projection, now, now);
+    long from = clock.millis() + 1;
+    long to = from + MAX_DELAY.toMillis();
+    List<Row> rows =
+        Database.query(db, SELECT_DUE_EFFECTS, this::row, projection, from, to, from, to);
     db.commit();
     return rows;
   }

@@ -9,6 +9,7 @@ import dev.trimaran.events.toolkit.status.Lag;
 import dev.trimaran.events.toolkit.worker.WorkerClock;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,8 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Controls the projections of a database. Only the lag needs the log. */
 record ProjectionAdmin(Database database, @Nullable EventLog log) implements WorkerAdmin {
+  /** The owners' lease durations are unknown here, so no stored lease may count as too long. */
   private static final ProjectionRegistry REGISTRY =
-      new ProjectionRegistry(InstantSource.system(), Options.DEFAULT.lease());
+      new ProjectionRegistry(InstantSource.system(), Duration.ofDays(365));
 
   private record Stored(
       String name,

@@ -12,6 +12,8 @@ import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -97,6 +99,13 @@ final class ProjectionRegistry {
   private final InstantSource clock;
   private final Duration lease;
 
+  /** For each lease that ends later than a new one would, since when its end has not changed. */
+  private final Map<String, Sighting> distantLeases = new ConcurrentHashMap<>();
+
+  private record Lease(String owner, long untilMs) {}
+
+  private record Sighting(long untilMs, long sinceNanos) {}
+
   ProjectionRegistry(InstantSource clock, Duration lease) {
     this.clock = clock;
     this.lease = lease;
@@ -161,10 +170,11 @@ final class ProjectionRegistry {
     String acquireSql =
         """
         UPDATE trimaran_projections SET epoch = epoch + 1, owner = ?, lease_until_ms = ?
-        WHERE name = ? AND (lease_until_ms <= ? OR owner = ?)\
+        WHERE name = ? AND (lease_until_ms <= ? OR lease_until_ms = ? OR owner = ?)\
         """;
     long expiredBy = force ? Long.MAX_VALUE : now;
-    if (update(db, acquireSql, owner, now + lease.toMillis(), name, expiredBy, owner) == 0) {
+    long until = now + lease.toMillis();
+    if (update(db, acquireSql, owner, until, name, expiredBy, abandonedUntilMs(name), owner) == 0) {
       if (find(db, name) != null) {
         return null;
       }
@@ -172,7 +182,7 @@ final class ProjectionRegistry {
       // still try to write. Start with a random epoch so that it does not match that owner's epoch.
       long epoch = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE / 2);
       String insert = "INSERT INTO trimaran_projections VALUES (?, ?, 0, ?, ?, ?)";
-      insertUnique(db, insert, name, projection.version(), epoch, owner, now + lease.toMillis());
+      insertUnique(db, insert, name, projection.version(), epoch, owner, until);
     }
     Ownership taken = find(db, name);
     if (taken != null) {
@@ -222,14 +232,14 @@ final class ProjectionRegistry {
 
   /** Returns the ID of the lease holder, or an empty string if the lease is free or has expired. */
   String holder(Connection db, String name) throws SQLException {
-    return String.join(
-        "",
-        query(
-            db,
-            "SELECT owner FROM trimaran_projections WHERE name = ? AND lease_until_ms > ?",
-            row -> row.getString(1),
-            name,
-            clock.millis()));
+    Lease stored = lease(db, name);
+    return stored != null && isLive(name, stored.untilMs()) ? stored.owner() : "";
+  }
+
+  private static @Nullable Lease lease(Connection db, String name) throws SQLException {
+    String sql = "SELECT owner, lease_until_ms FROM trimaran_projections WHERE name = ?";
+    List<Lease> found = query(db, sql, row -> new Lease(row.getString(1), row.getLong(2)), name);
+    return found.isEmpty() ? null : found.getFirst();
   }
 
   /**
@@ -268,12 +278,45 @@ final class ProjectionRegistry {
     return clock.instant().plus(lease.dividedBy(3));
   }
 
+  /**
+   * Returns whether a stored lease is in force. After the clock was set back, the lease of a
+   * crashed holder seems to last for hours. It therefore also ends when it is not renewed for its
+   * duration.
+   *
+   * @param key identifies the lease among those of all projections
+   */
+  boolean isLive(String key, long untilMs) {
+    long remainingMs = untilMs - clock.millis();
+    if (remainingMs <= lease.toMillis()) {
+      distantLeases.remove(key);
+      return remainingMs > 0;
+    }
+    Sighting first =
+        distantLeases.merge(
+            key,
+            new Sighting(untilMs, System.nanoTime()),
+            (old, fresh) -> old.untilMs() == untilMs ? old : fresh);
+    return !isAbandoned(first);
+  }
+
+  private boolean isAbandoned(Sighting first) {
+    return System.nanoTime() - first.sinceNanos() >= lease.toNanos();
+  }
+
+  /** Returns the end of a distant lease that {@link #isLive} has found abandoned, or 0. */
+  private long abandonedUntilMs(String key) {
+    return distantLeases.get(key) instanceof Sighting first && isAbandoned(first)
+        ? first.untilMs()
+        : 0;
+  }
+
   long nowMs() {
     return clock.millis();
   }
 
   boolean isDue(Instant renewal) {
-    return !clock.instant().isBefore(renewal);
+    // A renewal that is further away than a new one means that the clock was set back.
+    return !clock.instant().isBefore(renewal) || renewal.isAfter(nextRenewal());
   }
 
   /** Renews the lease. */

@@ -5,8 +5,6 @@ import dev.trimaran.events.toolkit.subscription.Backoff;
 import java.lang.System.Logger.Level;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -58,7 +56,6 @@ final class Rebuild {
   private static final Duration REPORT_INTERVAL = Duration.ofMillis(200);
 
   private final ProjectionContext context;
-  private final InstantSource clock;
   private final TableGenerations generations;
   private final Projection projection;
   private final Consumer<Progress> watcher;
@@ -78,12 +75,10 @@ final class Rebuild {
 
   Rebuild(
       ProjectionContext context,
-      InstantSource clock,
       TableGenerations generations,
       Projection projection,
       Consumer<Progress> watcher) {
     this.context = context;
-    this.clock = clock;
     this.generations = generations;
     this.projection = projection;
     this.watcher = watcher;
@@ -233,7 +228,7 @@ final class Rebuild {
   private void catchUp(Ownership current, Ownership next, int workers)
       throws SQLException, InterruptedException {
     long closest = Long.MAX_VALUE;
-    Instant since = clock.instant();
+    long sinceNanos = System.nanoTime();
     while (true) {
       long head = lowestPosition(current);
       List<Long> positions = checkpointsOf(next);
@@ -243,8 +238,8 @@ final class Rebuild {
       }
       if (distance < closest) {
         closest = distance;
-        since = clock.instant();
-      } else if (clock.instant().isAfter(since.plus(CATCH_UP_TIMEOUT))) {
+        sinceNanos = System.nanoTime();
+      } else if (System.nanoTime() - sinceNanos > CATCH_UP_TIMEOUT.toNanos()) {
         throw new ProjectionException(
             String.format(
                 Locale.ROOT,

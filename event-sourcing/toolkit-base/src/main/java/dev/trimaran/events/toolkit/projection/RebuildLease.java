@@ -54,7 +54,7 @@ final class RebuildLease {
   /** The work on an older version would be discarded anyway, so its builder is canceled. */
   private boolean isBlocking(@Nullable Builder builder) {
     return builder != null
-        && builder.untilMs() > context.registry().nowMs()
+        && context.registry().isLive("rebuild of " + projection.name(), builder.untilMs())
         && builder.version() >= projection.version();
   }
 
