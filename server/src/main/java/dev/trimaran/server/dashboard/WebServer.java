@@ -129,6 +129,10 @@ final class WebServer implements AutoCloseable {
     } catch (JacksonIOException e) {
       throw e.getCause();
     } catch (RuntimeException e) {
+      if (exchange.hasLostConnection()) {
+        // Jackson wraps the failed write in other exceptions, depending on where it occurs.
+        throw new IOException("the connection is closed", e);
+      }
       LOG.error("a dashboard request failed", e);
       sendError(exchange, 500, "internal error; see the log of this node");
     }

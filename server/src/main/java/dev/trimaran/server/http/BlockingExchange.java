@@ -51,6 +51,7 @@ public final class BlockingExchange {
   private final HttpHeaders responseHeaders = new DefaultHttpHeaders();
   private boolean keepAlive;
   private boolean hasResponded;
+  private boolean hasLostConnection;
   private @Nullable OutputStream stream;
 
   BlockingExchange(Channel channel, HttpRequest request, byte[] body) {
@@ -158,6 +159,11 @@ public final class BlockingExchange {
     send(response);
   }
 
+  /** Returns whether a write has failed because the connection is closed. */
+  public boolean hasLostConnection() {
+    return hasLostConnection;
+  }
+
   /** Ends the response, and returns whether the connection can carry another request. */
   boolean finish() throws IOException {
     if (stream != null) {
@@ -169,6 +175,7 @@ public final class BlockingExchange {
 
   private void send(Object message) throws IOException {
     if (!channel.isActive()) {
+      hasLostConnection = true;
       throw new IOException("the connection is closed");
     }
     ChannelFuture written = channel.writeAndFlush(message);
@@ -176,6 +183,7 @@ public final class BlockingExchange {
       channel.close().awaitUninterruptibly();
     }
     if (!written.isSuccess()) {
+      hasLostConnection = true;
       throw new IOException("the connection is closed", written.cause());
     }
   }
