@@ -102,19 +102,20 @@ final class CacheFeatures {
       Set<String> unused = new TreeSet<>();
       cache.aclCat("write").forEach(command -> unused.add(command.replaceAll("\\|.*", "")));
       lines.forEach(
-          line -> unused.remove(line.replaceAll("^\\?| .*", "").toLowerCase(Locale.ROOT)));
+          line -> unused.remove(line.replaceAll("^.*\\?| .*", "").toLowerCase(Locale.ROOT)));
       assertThat(unused).as("write commands missing from %s", COMMANDS).isSubsetOf(NOT_IN_THE_FILE);
       Set<String> neverRun = new TreeSet<>(lines);
       for (String tag : tags(name)) {
         String token = "";
         for (String line : lines) {
+          int mark = line.indexOf('?');
           try {
-            String command = line.replace("?", "").replace("@", tag).replace("TOKEN", token);
+            String command = line.substring(mark + 1).replace("@", tag).replace("TOKEN", token);
             token = send(cache, command.split(" ")).replaceAll("^.*, |]$", "");
             neverRun.remove(line);
           } catch (JedisDataException e) {
-            if (node.allSupport("0.3.0")
-                || !line.startsWith("?")
+            if (mark < 0
+                || node.allSupport(line.substring(0, mark))
                 || !e.toString().contains("not allowed in cluster mode")) {
               throw new AssertionError(line + ": " + e.getMessage(), e);
             }
