@@ -1,7 +1,6 @@
 package dev.trimaran.raft.node.membership;
 
 import dev.trimaran.base.NodeId;
-import dev.trimaran.base.SharedFuture;
 import dev.trimaran.base.port.World;
 import dev.trimaran.raft.node.member.list.ListState;
 import dev.trimaran.raft.node.model.ClusterMember;
@@ -10,6 +9,7 @@ import dev.trimaran.raft.node.model.MemberStatus;
 import dev.trimaran.raft.node.model.MembershipException;
 import dev.trimaran.raft.node.model.MembershipException.Reason;
 import dev.trimaran.raft.node.model.NewMember;
+import dev.trimaran.raft.node.requests.SharedFuture;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

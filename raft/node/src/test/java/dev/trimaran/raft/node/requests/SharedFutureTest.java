@@ -1,4 +1,4 @@
-package dev.trimaran.base;
+package dev.trimaran.raft.node.requests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

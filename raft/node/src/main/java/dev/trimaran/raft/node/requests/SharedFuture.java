@@ -1,4 +1,4 @@
-package dev.trimaran.base;
+package dev.trimaran.raft.node.requests;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
