@@ -80,10 +80,11 @@ final class LargeValues {
       case SET -> List.of("SADD large " + number + text);
       case SORTED_SET -> List.of("ZADD large " + number % 97 + " " + number + text);
       case HASH -> List.of("HSET large f" + number + " " + text);
+      // The TTLs outlast all jumps of the clocks.
       case HASH_WITH_TTLS ->
           List.of(
               "HSET large f" + number + " " + text,
-              "HEXPIRE large " + (86_400 + number) + " FIELDS 1 f" + number / 2);
+              "HEXPIRE large " + (86_400_000 + number) + " FIELDS 1 f" + number / 2);
       case STREAM ->
           number % 8 == 0
               ? List.of(
