@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -54,6 +55,7 @@ class LeaseSimulationTest {
   @Test
   @Tag("slow")
   void anAbandonedLeaseExpiresAndNoLeaseEndsEarly() {
+    var renewals = new AtomicInteger();
     SeedRunner.run(
         Seeds.first(),
         Seeds.count(4),
@@ -63,8 +65,12 @@ class LeaseSimulationTest {
             run.disturb();
           }
           assertThat(run.exists(ABANDONED)).as("the abandoned lease exists").isFalse();
-          assertThat(run.renewals).isPositive();
+          renewals.addAndGet(run.renewals);
         });
+    // In a single run, the failures may interrupt every renewal until all leases have expired.
+    if (Seeds.count(4) > 1) {
+      assertThat(renewals).as("acknowledged renewals").hasPositiveValue();
+    }
   }
 
   @Test
