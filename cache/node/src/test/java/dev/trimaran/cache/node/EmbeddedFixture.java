@@ -15,7 +15,6 @@ final class EmbeddedFixture implements AutoCloseable, Clock {
   final Cache<String, String> cache;
   final Jedis port;
 
-
   /** Changing this value lets time pass on both clocks. */
   volatile long nowMs = START_MS;
 
