@@ -81,7 +81,8 @@ public interface Trimaran extends AutoCloseable {
 
   /**
    * Returns the cache with a name. Calls with the same name and options share one near cache. The
-   * client keeps each name's statistics and near cache until it is closed.
+   * client keeps each name's statistics and near cache while the application refers to a cache with
+   * that name, and also for the 1,000 most used names.
    */
   <K, V> DistributedCache<K, V> cache(
       String name, Codec<K> keys, Codec<V> values, CacheOptions options);

@@ -2,6 +2,7 @@ package dev.trimaran.client.cache;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.trimaran.client.api.CacheOptions;
 import dev.trimaran.client.api.Codec;
 import dev.trimaran.client.api.DistributedCache;
@@ -12,7 +13,6 @@ import dev.trimaran.client.text.Names;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -27,6 +27,9 @@ public final class Caches implements AutoCloseable {
   private static final long WARNING_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
   private static final long CLOSE_TIMEOUT_MS = 500;
 
+  /** An application can compute the names of its caches. */
+  static final int MAX_RETAINED = 1000;
+
   final Nodes nodes;
   final Flights flights = new Flights();
   final Turns turns = new Turns();
@@ -36,7 +39,19 @@ public final class Caches implements AutoCloseable {
 
   private final String prefix;
   private final int prefixBytes;
-  private final Map<Key, Region> regions = new ConcurrentHashMap<>();
+
+  /** A region stays here while a view refers to it, so that its near caches are invalidated. */
+  private final Map<Key, Region> regions =
+      Caffeine.newBuilder().executor(Runnable::run).weakValues().<Key, Region>build().asMap();
+
+  /** Keeps the near caches and statistics of an application that opens a view for each request. */
+  private final Map<Key, Region> retained =
+      Caffeine.newBuilder()
+          .executor(Runnable::run)
+          .maximumSize(MAX_RETAINED)
+          .<Key, Region>build()
+          .asMap();
+
   private final ExecutorService background =
       Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("trimaran-cache-load").factory());
   private volatile long warnedNanos = System.nanoTime() - WARNING_INTERVAL_NANOS;
@@ -54,7 +69,9 @@ public final class Caches implements AutoCloseable {
     nodes.checkOpen();
     // A brace would start a hash tag, which puts all keys of the cache into one shard.
     String own = prefix + Names.escape(name).replace("{", "%7B") + "/";
-    Region region = regions.computeIfAbsent(new Key(own.getBytes(UTF_8)), Region::new);
+    Region region =
+        retained.computeIfAbsent(
+            new Key(own.getBytes(UTF_8)), key -> regions.computeIfAbsent(key, Region::new));
     return new TypedCache<>(this, new Entries(nodes, region, options), keys, values);
   }
 
