@@ -68,6 +68,11 @@
           <scope>test</scope>
         </dependency>
         <dependency>
+          <groupId>org.xerial</groupId>
+          <artifactId>sqlite-jdbc</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <groupId>io.etcd</groupId>
           <artifactId>jetcd-core</artifactId>
           <scope>test</scope>
