@@ -32,7 +32,7 @@ final class TypedCache<K, V> implements DistributedCache<K, V> {
 
   private final Caches caches;
   private final Entries entries;
-  private final Region region;
+  final Region region;
   private final Codec<K> keys;
   private final Codec<V> values;
 

@@ -15,10 +15,12 @@ import dev.trimaran.client.failure.TrimaranException.Rejected;
 import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.testsupport.Await;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -94,6 +96,39 @@ class CachesTest {
     Await.until("the client's connections are closed", sockets::isEmpty);
     threads.shutdownNow();
     server.close();
+  }
+
+  private DistributedCache<String, String> open(String name) {
+    return caches.open(
+        name, Codec.of(String.class), Codec.of(String.class), CacheOptions.defaults());
+  }
+
+  private static Region regionOf(DistributedCache<?, ?> view) {
+    return ((TypedCache<?, ?>) view).region;
+  }
+
+  @Test
+  void retainsOnlyALimitedNumberOfNamesWithoutAView() {
+    List<WeakReference<Region>> regions = new ArrayList<>();
+    for (int i = 0; i < 3 * Caches.MAX_RETAINED; i++) {
+      regions.add(new WeakReference<>(regionOf(open("name-" + i))));
+    }
+    System.gc();
+    assertThat(regions.stream().filter(region -> !region.refersTo(null)).count())
+        .isBetween(Caches.MAX_RETAINED - 1L, (long) Caches.MAX_RETAINED);
+  }
+
+  /** A second region would take the invalidations from the first view's near cache. */
+  @Test
+  void viewsOfANameShareTheirRegionEvenIfItIsNotRetained() {
+    List<Region> regions = new ArrayList<>();
+    for (int i = 0; i < 3 * Caches.MAX_RETAINED; i++) {
+      regions.add(regionOf(open("name-" + i)));
+    }
+    System.gc();
+    for (int i = 0; i < regions.size(); i++) {
+      assertThat(regionOf(open("name-" + i))).isSameAs(regions.get(i));
+    }
   }
 
   @Test

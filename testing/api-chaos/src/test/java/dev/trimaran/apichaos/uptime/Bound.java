@@ -11,11 +11,20 @@ import java.util.List;
 record Bound(String subject, int maxMib, String reason) {
   static final List<Bound> HEAP =
       List.of(
-          heap("raft.core.log.EntryRing", 256, "Raft entries, until a snapshot"),
+          heap(
+              "raft.(core.log.EntryRing|node.driver.LogSizes)",
+              256,
+              "Raft entries, until a snapshot"),
           heap("raft.node.wal.KeptLog", 8, "the index of the event log's segments"),
-          heap("raft.node.trace.FlightRecorder", 17, "the trace, within --trace-bytes"),
+          heap(
+              "raft.node.trace.(FlightRecorder|Trace.TermStart)",
+              17,
+              "the trace, within --trace-bytes"),
           heap("raft.typed.KnownIds", 96, "the command IDs of three typed nodes"),
           heap("cache.core.commands.tracking.Tracking", 8, "tracking-table-max-keys"),
+          heap("cache.core.commands.server.Slowlog", 1, "the slow log's 128 entries"),
+          heap("cache.core.server.ServerFigures", 1, "the buckets of the latency histogram"),
+          heap("events.node.storage.NewEventsSignal", 1, "4,097 slots for waiting readers"),
           heap("events.core.table.ChangedRows", 16, "rows, until they are written to a run"),
           heap("events.core.index.OpenSegment", 16, "the index of up to 65,536 events"),
           heap("events.node.memory.LruCache", 64, "the event store's caches of blocks"),
@@ -24,7 +33,7 @@ record Bound(String subject, int maxMib, String reason) {
           heap("events.toolkit.process.InstanceCache", 32, "a worker's cache of processes"),
           heap("client.cache.Region", 8, "a client's 1,000 cache names"),
           heap("client.map.KeyClasses", 8, "a client's 10,000 map names"),
-          heap("testsupport.LiveObjects", 128, "the test's own counts"),
+          heap("testsupport.(Census|LiveObjects)", 128, "the test's own counts"),
           new Bound("java.lang.invoke..*", 32, "code that the JVM has linked"),
           new Bound("sun.security.util.MemoryCache.*", 32, "the JDK's cache of TLS sessions"),
           new Bound(

@@ -16,9 +16,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -26,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Nothing grows while the live data stays constant. */
 @DisabledOnOs(OS.WINDOWS)
+@Timeout(value = 1, unit = TimeUnit.DAYS) // Each workload and each step of CI has a timeout.
 class UptimeIT {
   /** The duration of the churn. Without it, the servers get a fixed number of rounds. */
   private static final Duration CHURN = Duration.ofMinutes(Integer.getInteger("churn.minutes", 0));
@@ -150,6 +153,9 @@ class UptimeIT {
     for (int i = 0; i < 4 || (i < 4 + MAX_EXTRA_COUNTS && !leaks().isEmpty()); i++) {
       rounds.run(i == 0 ? N : 3 * N);
       count("count " + (i + 1), target, workers);
+      if (i >= 3) {
+        leaks().forEach(leak -> System.out.println("suspected: " + leak));
+      }
     }
     processes.forEach(process -> System.out.println(process.table()));
   }
