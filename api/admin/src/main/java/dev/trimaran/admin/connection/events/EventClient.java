@@ -220,9 +220,10 @@ public final class EventClient {
           .export(ExportReq.getDefaultInstance())
           .hasNext();
     } catch (StatusRuntimeException e) {
-      if (e.getStatus().getCode() == Status.Code.FAILED_PRECONDITION
-          && CallFailure.kind(e).isEmpty()) {
-        return false; // The event store has no master key.
+      Status.Code code = e.getStatus().getCode();
+      if (code == Status.Code.UNIMPLEMENTED
+          || (code == Status.Code.FAILED_PRECONDITION && CallFailure.kind(e).isEmpty())) {
+        return false; // The event store cannot encrypt, or has no master key.
       }
       throw e;
     }

@@ -298,7 +298,8 @@ public final class Projector {
     try {
       var resumption = new Resumption(context, generations, projection);
       boolean wasStopped = resumption.stop() != null;
-      new Rebuild(context, generations, validate(projection), watcher).run(validate(workers));
+      new Rebuild(context, clock, generations, validate(projection), watcher)
+          .run(validate(workers));
       if (wasStopped) {
         resumption.run(); // The new tables end where the old tables have ended.
         Quarantined stop = resumption.stop();

@@ -5,6 +5,7 @@ import dev.trimaran.events.toolkit.subscription.Backoff;
 import java.lang.System.Logger.Level;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -53,9 +54,13 @@ final class Rebuild {
   /** How long the rebuild may run without reducing its lag before it is aborted. */
   private static final Duration CATCH_UP_TIMEOUT = Duration.ofMinutes(10);
 
+  /** The most that one round counts toward the timeout, because the clock may jump. */
+  private static final Duration MAX_ROUND = CATCH_UP_TIMEOUT.dividedBy(3);
+
   private static final Duration REPORT_INTERVAL = Duration.ofMillis(200);
 
   private final ProjectionContext context;
+  private final InstantSource clock;
   private final TableGenerations generations;
   private final Projection projection;
   private final Consumer<Progress> watcher;
@@ -75,10 +80,12 @@ final class Rebuild {
 
   Rebuild(
       ProjectionContext context,
+      InstantSource clock,
       TableGenerations generations,
       Projection projection,
       Consumer<Progress> watcher) {
     this.context = context;
+    this.clock = clock;
     this.generations = generations;
     this.projection = projection;
     this.watcher = watcher;
@@ -228,8 +235,12 @@ final class Rebuild {
   private void catchUp(Ownership current, Ownership next, int workers)
       throws SQLException, InterruptedException {
     long closest = Long.MAX_VALUE;
-    long sinceNanos = System.nanoTime();
+    long stalledMs = 0;
+    long lastMs = clock.millis();
     while (true) {
+      long nowMs = clock.millis();
+      stalledMs += Math.clamp(nowMs - lastMs, 0, MAX_ROUND.toMillis());
+      lastMs = nowMs;
       long head = lowestPosition(current);
       List<Long> positions = checkpointsOf(next);
       long distance = head - Collections.min(positions);
@@ -238,8 +249,8 @@ final class Rebuild {
       }
       if (distance < closest) {
         closest = distance;
-        sinceNanos = System.nanoTime();
-      } else if (System.nanoTime() - sinceNanos > CATCH_UP_TIMEOUT.toNanos()) {
+        stalledMs = 0;
+      } else if (stalledMs > CATCH_UP_TIMEOUT.toMillis()) {
         throw new ProjectionException(
             String.format(
                 Locale.ROOT,
