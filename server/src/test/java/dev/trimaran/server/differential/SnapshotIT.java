@@ -272,11 +272,13 @@ class SnapshotIT {
   @Test
   void usersCanBeDiscardedAndARaisedRevisionReachesEtcd() throws Exception {
     saveEtcdWithUsers();
+    long microsBefore = System.currentTimeMillis() * 1000;
     assertThat(restoreIntoTrimaran("etcd.db --data-dir ours --restore-without-auth").output())
         .contains("users and roles were not restored");
-    compacted = 1_000_000_002;
     try (Node ours = start(TestProgram.trimaran(), "ours");
         Node etcd = restoreIntoEtcd(ours, "back")) {
+      compacted = ours.revision();
+      assertThat(compacted).isGreaterThan(microsBefore);
       assertThat(contents(etcd)).isEqualTo(contents(ours)).startsWith(compacted);
       assertThat(join(etcd.client().put("next", "")).getHeader().getRevision())
           .isEqualTo(compacted + 1);
