@@ -50,9 +50,11 @@ final class Wire {
     if (target.isUnresolved()) {
       throw new UnknownHostException(host);
     }
+    // Without a port, no session is resumed. The JDK would keep each resumed session for as long as
+    // the connection of the original session is open.
     tls =
         credentials.usesTls()
-            ? ClientConfigs.sslContext(credentials).createSSLEngine(host, target.getPort())
+            ? ClientConfigs.sslContext(credentials).createSSLEngine(host, -1)
             : null;
     if (tls != null) {
       tls.setUseClientMode(true); // The context itself verifies the host name.

@@ -16,6 +16,9 @@ record Bound(String subject, int maxMib, String reason) {
               256,
               "Raft entries, until a snapshot"),
           heap("raft.node.wal.KeptLog", 8, "the index of the event log's segments"),
+          heap("raft.node.wal.Segments.Hint", 1, "the index of each log's open segment"),
+          heap("cache.cluster.replication.ReplicaSaves.Progress", 1, "one state for each replica"),
+          heap("events.core.append.Deduplication", 5, "the IDs of the last 100,000 events"),
           heap(
               "raft.node.trace.(FlightRecorder|Trace.TermStart)",
               17,

@@ -38,6 +38,8 @@ class UptimeIT {
   /** How many more counts may show that a suspected growth has ended. */
   private static final int MAX_EXTRA_COUNTS = 6;
 
+  private static final int CHURN_EXTRA_ROUNDS = 12;
+
   /** The churn pauses after each round, so that all processes together use this much CPU time. */
   private static final double CORES = 0.6;
 
@@ -150,14 +152,22 @@ class UptimeIT {
   /** Counts after N, 4 N, 7 N and 10 N rounds. */
   private void runRounds(Target target, WorkerLoad workers)
       throws IOException, InterruptedException {
-    for (int i = 0; i < 4 || (i < 4 + MAX_EXTRA_COUNTS && !leaks().isEmpty()); i++) {
+    for (int i = 0; i < 4; i++) {
       rounds.run(i == 0 ? N : 3 * N);
       count("count " + (i + 1), target, workers);
-      if (i >= 3) {
-        leaks().forEach(leak -> System.out.println("suspected: " + leak));
-      }
     }
+    recountSuspects(4, 3 * N, target, workers);
     processes.forEach(process -> System.out.println(process.table()));
+  }
+
+  /** Connections in flight and pooled buffers can grow in a few consecutive counts by chance. */
+  private void recountSuspects(int counts, int roundsPerCount, Target target, WorkerLoad workers)
+      throws IOException, InterruptedException {
+    for (int i = 1; i <= MAX_EXTRA_COUNTS && !leaks().isEmpty(); i++) {
+      leaks().forEach(leak -> System.out.println("suspected: " + leak));
+      rounds.run(roundsPerCount);
+      count("count " + (counts + i), target, workers);
+    }
   }
 
   /** Counts after each third of the churn. */
@@ -198,6 +208,7 @@ class UptimeIT {
       count("minute " + end.toMinutes(), first, workers);
       processes.forEach(process -> System.out.println(process.table()));
     }
+    recountSuspects(3, CHURN_EXTRA_ROUNDS, first, workers);
     System.out.println(upkeep(targets));
     System.out.printf(
         "used %.2f cores%n", (double) (cpuNanos() - cpuAtStart) / (System.nanoTime() - start));
