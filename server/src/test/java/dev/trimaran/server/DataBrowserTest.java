@@ -208,13 +208,15 @@ class DataBrowserTest {
   }
 
   @Test
-  void deletedKeysCountTowardTheWorkOfARequest() throws IOException {
+  void theWorkOfARequestIsLimitedAndAdjacentDeletedKeysAreSkipped() throws IOException {
     putAll(numbered("many/%05d", 20_010));
+    assertThat(pages("/key", "GET data/keys", "prefix", "many/", "contains", "20009"))
+        .containsExactly(List.of(), List.of("many/20009"));
     etcd(
         "deleterange",
         Map.of("key", "many/".getBytes(UTF_8), "range_end", "many/20009".getBytes(UTF_8)));
     assertThat(pages("/key", "GET data/keys", "prefix", "many/"))
-        .containsExactly(List.of(), List.of("many/20009"));
+        .containsExactly(List.of("many/20009"));
   }
 
   @Test
