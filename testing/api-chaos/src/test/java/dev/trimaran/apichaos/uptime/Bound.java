@@ -38,6 +38,7 @@ record Bound(String subject, int maxMib, String reason) {
           heap("client.map.KeyClasses", 8, "a client's 10,000 map names"),
           heap("testsupport.(Census|LiveObjects)", 128, "the test's own counts"),
           new Bound("java.lang.invoke..*", 32, "code that the JVM has linked"),
+          new Bound("tools.jackson.core.util.BufferRecycler", 8, "Jackson's pooled buffers"),
           new Bound("sun.security.util.MemoryCache.*", 32, "the JDK's cache of TLS sessions"),
           new Bound(
               "io.netty.(buffer.Pool(Arena|Chunk|Subpage|ThreadCache)|util.Recycler).*",
