@@ -157,7 +157,6 @@ class UptimeIT {
       count("count " + (i + 1), target, workers);
     }
     recountSuspects(4, 3 * N, target, workers);
-    processes.forEach(process -> System.out.println(process.table()));
   }
 
   /** Connections in flight and pooled buffers can grow in a few consecutive counts by chance. */
@@ -168,6 +167,7 @@ class UptimeIT {
       rounds.run(roundsPerCount);
       count("count " + (counts + i), target, workers);
     }
+    processes.forEach(process -> System.out.println(process.table()));
   }
 
   /** Counts after each third of the churn. */
@@ -179,6 +179,7 @@ class UptimeIT {
       rounds.addProtocols("n" + node, targets.get(node - 1), CHURN_VALUE_BYTES);
     }
     Target first = targets.getFirst();
+    Workload scavenge = id -> new EventLoad(first, 0).scavenge();
     rounds.run(1); // The first round loads and compiles most of the code.
     long start = System.nanoTime();
     long cpuAtStart = cpuNanos();
@@ -193,7 +194,7 @@ class UptimeIT {
           rounds.repeatUntilDone("elections", elections);
         }
         if (rounds.completed() % 20 == 0) {
-          rounds.repeatUntilDone("scavenge", id -> new EventLoad(first, 0).scavenge());
+          rounds.repeatUntilDone("scavenge", scavenge);
         }
         long excess = (long) ((cpuNanos() - cpuAtStart) / CORES) - (System.nanoTime() - start);
         Await.pause(Duration.ofNanos(Math.clamp(excess, MIN_PAUSE.toNanos(), MAX_PAUSE.toNanos())));
@@ -204,10 +205,12 @@ class UptimeIT {
               stalled.add(metric + " has stayed at " + value + " until minute " + end.toMinutes());
             }
           });
-      rounds.repeatUntilDone("scavenge", id -> new EventLoad(first, 0).scavenge());
+      rounds.repeatUntilDone("scavenge", scavenge);
       count("minute " + end.toMinutes(), first, workers);
       processes.forEach(process -> System.out.println(process.table()));
     }
+    // A suspect may grow only with these, so every further round includes them.
+    rounds.add("elections", elections).add("scavenge", scavenge);
     recountSuspects(3, CHURN_EXTRA_ROUNDS, first, workers);
     System.out.println(upkeep(targets));
     System.out.printf(
