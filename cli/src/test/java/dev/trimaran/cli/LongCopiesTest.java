@@ -128,7 +128,8 @@ class LongCopiesTest {
     String node = serve(new OneEntry());
 
     assertThat(
-            Invocation.of("stream backup -o json --to " + directory + " --endpoints " + node)
+            Invocation.of(
+                    "stream backup --no-keys -o json --to " + directory + " --endpoints " + node)
                 .success())
         .contains("\"position\":5");
   }

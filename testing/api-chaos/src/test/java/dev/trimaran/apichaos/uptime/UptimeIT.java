@@ -209,7 +209,7 @@ class UptimeIT {
       count("minute " + end.toMinutes(), first, workers);
       processes.forEach(process -> System.out.println(process.table()));
     }
-    // A suspect may grow only with these, so every further round includes them.
+    // Some leaks grow only with elections or scavenges, so each further round includes both.
     rounds.add("elections", elections).add("scavenge", scavenge);
     recountSuspects(3, CHURN_EXTRA_ROUNDS, first, workers);
     System.out.println(upkeep(targets));

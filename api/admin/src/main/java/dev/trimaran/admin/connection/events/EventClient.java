@@ -220,10 +220,9 @@ public final class EventClient {
           .export(ExportReq.getDefaultInstance())
           .hasNext();
     } catch (StatusRuntimeException e) {
-      Status.Code code = e.getStatus().getCode();
-      if (code == Status.Code.UNIMPLEMENTED
-          || (code == Status.Code.FAILED_PRECONDITION && CallFailure.kind(e).isEmpty())) {
-        return false; // The event store cannot encrypt, or has no master key.
+      if (e.getStatus().getCode() == Status.Code.FAILED_PRECONDITION
+          && CallFailure.kind(e).isEmpty()) {
+        return false; // The event store has no master key.
       }
       throw e;
     }
