@@ -160,7 +160,7 @@ def check_clients(cluster, names, bystander, to_hang, to_kill):
 
 def sharded():
     print("check: the longest stall of each cluster client in a sharded cluster", flush=True)
-    cluster = Cluster("sharded", "--cache-vnodes", "256")
+    cluster = Cluster("sharded", "--cache-shards", "256")
     check_clients(cluster, [*CLIENTS, "redis-benchmark"], "n1", lambda: "n3", lambda: "n2")
 
 
@@ -181,7 +181,7 @@ def sets(cluster):
 
 def move():
     print("check: a list of a million elements moves while it and other keys are written", flush=True)
-    cluster = Cluster("move", "--cache-vnodes", "256", "--", "--cache-move-rate", "2mb")
+    cluster = Cluster("move", "--cache-shards", "256", "--", "--cache-move-rate", "2mb")
     primary = cluster.primary("large")
     other = "n2" if primary == "n1" else "n1"
     client = cluster.client(other)

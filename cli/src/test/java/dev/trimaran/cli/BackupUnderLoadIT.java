@@ -107,7 +107,7 @@ class BackupUnderLoadIT {
   @Test
   void aBackupUnderLoadRestoresElsewhereWithEverythingAcknowledged() throws Exception {
     String masterKey = masterKeyFlag("0f");
-    cluster.create("up --cache-vnodes 256" + masterKey);
+    cluster.create("up --cache-shards 256" + masterKey);
     fillCache();
     Path saved = directory.resolve("backup");
     Path keys = directory.resolve("keys");

@@ -63,7 +63,7 @@ class SecureClusterIT {
   @BeforeAll
   static void start() throws Exception {
     cluster = new ProcessCluster(temporary.resolve("cluster"));
-    cluster.create("up --secure --nodes 2 --cache-vnodes 256");
+    cluster.create("up --secure --nodes 2 --cache-shards 256");
     summary = cluster.transcript.toString();
     cluster.run("ring add --timeout 120");
     cluster.up("");

@@ -306,10 +306,9 @@ public final class RunningRoles implements AutoCloseable {
   }
 
   /**
-   * Stops all roles. The cache starts handing its virtual nodes (shards) over to other nodes, and
-   * the event store and the key-value store are stopped in the meantime. The cache is closed last,
-   * because writing its final snapshot can take a long time and must not delay the transfer of Raft
-   * leadership.
+   * Stops all roles. The cache starts handing its shards over to other nodes, and the event store
+   * and the key-value store are stopped in the meantime. The cache is closed last, because writing
+   * its final snapshot can take a long time and must not delay the transfer of Raft leadership.
    */
   @Override
   public void close() {

@@ -28,7 +28,7 @@ import redis.clients.jedis.util.SafeEncoder;
 class CacheClusterTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
-  private static final String WHOLE = "--cache-vnodes=1";
+  private static final String WHOLE = "--cache-shards=1";
 
   @TempDir Path directory;
 
@@ -141,7 +141,7 @@ class CacheClusterTest {
     assertHolds(1, "kept");
 
     String seeds = "--cache-seeds=" + cluster.address(2, Port.CACHE_BUS);
-    assertThat(cluster.start(4, "--cache-vnodes=256", seeds).anyStopped())
+    assertThat(cluster.start(4, "--cache-shards=256", seeds).anyStopped())
         .failsWithin(TIMEOUT)
         .withThrowableThat()
         .havingCause()

@@ -105,7 +105,7 @@ class ClientPortsTlsTest {
     List<String> words = new ArrayList<>(tlsFlags());
     words.addAll(List.of("--name=n1", "--data-dir=" + directory.resolve("n1")));
     words.addAll(List.of("--listen-peer=" + at(6), "--cache-bus-listen=" + at(7)));
-    words.addAll(List.of("--roles=kv,events,cache", "--cache-vnodes=1"));
+    words.addAll(List.of("--roles=kv,events,cache", "--cache-shards=1"));
     words.addAll(List.of("--heartbeat-interval-ms=20", "--election-timeout-ms=100"));
     ALL.forEach(port -> words.add(port.flag + "=" + at(port.ordinal())));
     words.addAll(List.of(more));

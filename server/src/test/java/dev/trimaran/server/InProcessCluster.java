@@ -127,7 +127,7 @@ public final class InProcessCluster implements AutoCloseable {
     }
     words.addAll(commonFlags);
     words.addAll(List.of(flags));
-    if (words.stream().anyMatch(word -> word.startsWith("--cache-vnodes"))) {
+    if (words.stream().anyMatch(word -> word.startsWith("--cache-shards"))) {
       words.add("--cache-cluster-listen=" + address(node, Port.CACHE_CLUSTER));
       words.add("--cache-bus-listen=" + address(node, Port.CACHE_BUS));
     }

@@ -151,7 +151,7 @@ class MemberServiceTest {
     try (RunningRoles unused =
         start(
             "--roles=cache",
-            "--cache-vnodes=1",
+            "--cache-shards=1",
             "--cache-listen=" + events,
             "--cache-cluster-listen=" + addresses.get(4),
             "--cache-bus-listen=" + addresses.get(5))) {

@@ -77,7 +77,7 @@ class ServedMetricsTest {
   @BeforeEach
   void start(@TempDir Path directory) {
     cluster = new InProcessCluster(directory, 1, "--roles=kv,events,cache");
-    cluster.startAll("--cache-vnodes=1", "--cache-max-memory=10mb");
+    cluster.startAll("--cache-shards=1", "--cache-max-memory=10mb");
   }
 
   @AfterEach

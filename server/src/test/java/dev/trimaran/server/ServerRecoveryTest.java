@@ -161,7 +161,7 @@ class ServerRecoveryTest {
   @Test
   @Tag("slow")
   void theReportNamesExactlyTheCacheKeysThatAreLost() throws IOException {
-    String[] flags = {"--roles=cache", "--cache-vnodes=256", "--cache-append-only"};
+    String[] flags = {"--roles=cache", "--cache-shards=256", "--cache-append-only"};
     cluster = new InProcessCluster(root, 3, flags).startAll();
     List<String> keys = IntStream.range(0, 200).mapToObj(i -> "key" + i).toList();
     try (var client = new Jedis("127.0.0.1", cluster.port(1, Port.CACHE), 60_000)) {

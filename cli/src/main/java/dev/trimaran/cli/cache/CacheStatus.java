@@ -36,19 +36,19 @@ public record CacheStatus(
 
   /**
    * The state of a node in its cache cluster. The keys are divided into shards, which are called
-   * virtual nodes.
+   * shards.
    *
    * @param heldKeys the number of keys that the node stores as primary or replica
-   * @param primaryOf the number of virtual nodes for which the node is the primary
-   * @param storedVnodes the number of virtual nodes that the node stores as primary or replica
+   * @param primaryOf the number of shards for which the node is the primary
+   * @param storedShards the number of shards that the node stores as primary or replica
    * @param tableVersion the version of the ownership table that was used to compute {@code health};
-   *     that table assigns virtual nodes to nodes
+   *     that table assigns shards to nodes
    */
   public record InRing(
       String name,
       long heldKeys,
       long primaryOf,
-      long storedVnodes,
+      long storedShards,
       long tableVersion,
       RingHealth health) {}
 
@@ -130,7 +130,7 @@ public record CacheStatus(
       data.put("name", node.name());
       data.put("held_keys", node.heldKeys());
       data.put("primary_of", node.primaryOf());
-      data.put("in_sets_of", node.storedVnodes());
+      data.put("in_sets_of", node.storedShards());
     });
     return data;
   }

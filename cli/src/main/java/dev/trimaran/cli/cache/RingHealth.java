@@ -6,20 +6,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The health of a cache cluster, as seen by one of its nodes. The keys are divided into shards,
- * which are called virtual nodes.
+ * The health of a cache cluster, as seen by one of its nodes.
  *
  * @param replicationFactor the number of nodes that should store each key
- * @param unavailable the number of virtual nodes without a primary
- * @param degraded the number of virtual nodes with fewer replicas than configured
- * @param moving the number of virtual nodes whose data has not yet moved to the nodes that should
- *     store it
+ * @param unavailable the number of shards without a primary
+ * @param degraded the number of shards with fewer replicas than configured
+ * @param moving the number of shards whose data has not yet moved to the nodes that should store it
  * @param waiting one sentence for each reason why failovers are waiting
  */
 public record RingHealth(
     long nodes,
     long alive,
-    long vnodes,
+    long shards,
     long replicationFactor,
     long unavailable,
     long degraded,
@@ -33,7 +31,7 @@ public record RingHealth(
         .formatted(
             alive,
             nodes,
-            vnodes == 1 ? "1 shard" : vnodes + " shards",
+            shards == 1 ? "1 shard" : shards + " shards",
             unavailable,
             degraded,
             moving,
@@ -51,7 +49,7 @@ public record RingHealth(
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("nodes", nodes);
     data.put("nodes_alive", alive);
-    data.put("vnodes", vnodes);
+    data.put("vnodes", shards);
     data.put("replication_factor", replicationFactor);
     data.put("unavailable", unavailable);
     data.put("degraded", degraded);

@@ -144,7 +144,7 @@ public final class UpCommand extends ConsoleCommand {
               + " another node holds a replica. With 256, the keys are sharded across all nodes."
               + " The default is 1, except that --nodes 1 runs a standalone cache. The number"
               + " can be changed only by a restore.")
-  @Nullable Integer vnodes;
+  @Nullable Integer shards;
 
   @Option(
       names = "--cache-cluster-port",
@@ -203,7 +203,7 @@ public final class UpCommand extends ConsoleCommand {
                 portBase,
                 noCache ? DISABLED : cachePort,
                 noEvents ? DISABLED : eventsPort),
-            new RingRequest(vnodes, clusterPort),
+            new RingRequest(shards, clusterPort),
             new SecurityRequest(
                 secure,
                 insecure,

@@ -38,7 +38,7 @@ record UpSummary(
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("nodes", nodes);
     if (layout.hasRing()) {
-      data.put("cache_vnodes", layout.ring().vnodes());
+      data.put("cache_vnodes", layout.ring().shards());
     }
     if (ready.hasDashboard()) {
       data.put("dashboard", cluster.dashboard());
@@ -93,7 +93,7 @@ record UpSummary(
     out.printf("  etcd API  %s%n", endpoints);
     Member first = members.getFirst();
     if (layout.hasRing()) {
-      boolean isUnsharded = layout.ring().vnodes() == 1;
+      boolean isUnsharded = layout.ring().shards() == 1;
       out.printf(
           "  Redis     %s   (%s)%n",
           join(members, Member::cache), isUnsharded ? "unsharded cluster" : "sharded cluster");

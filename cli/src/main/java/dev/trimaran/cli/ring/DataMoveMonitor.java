@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
  * Waits while the cache cluster (the ring) moves data between its nodes. This class polls the
  * cluster and times out only if the move stops making progress.
  *
- * <p>Data moves in units of virtual nodes (shards). The cluster maintains a plan that specifies
- * which nodes should eventually store each virtual node.
+ * <p>Data moves in units of shards. The cluster maintains a plan that specifies which nodes should
+ * eventually store each shard.
  */
 final class DataMoveMonitor {
 
@@ -59,7 +59,7 @@ final class DataMoveMonitor {
             ring.node(name).filter(node -> node.number("run") > previousIncarnation).isPresent());
   }
 
-  /** Waits until the node stores all virtual nodes that the plan assigns to it. */
+  /** Waits until the node stores all shards that the plan assigns to it. */
   RingState awaitShare() throws InterruptedException {
     await(
         () -> {},
@@ -176,7 +176,7 @@ final class DataMoveMonitor {
             return;
           }
           RingHealth health = last.health();
-          line.status(health.moving() + " of " + health.vnodes() + " shards are still moving ...");
+          line.status(health.moving() + " of " + health.shards() + " shards are still moving ...");
           reason = health.line();
         } catch (TrimaranException e) {
           reason = e.message();
@@ -193,9 +193,8 @@ final class DataMoveMonitor {
 
   /**
    * Returns two counters that change while a move makes progress. The first is the version of the
-   * ownership table (the assignment of virtual nodes to nodes), which changes after each virtual
-   * node has moved. The second is the total key count, which changes while a virtual node is
-   * moving.
+   * ownership table (the assignment of shards to nodes), which changes after each shard has moved.
+   * The second is the total key count, which changes while a shard is moving.
    */
   private List<Long> progress() {
     return List.of(

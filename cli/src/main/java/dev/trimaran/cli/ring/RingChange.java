@@ -102,7 +102,7 @@ abstract sealed class RingChange extends ConsoleCommand {
                   "a new node can only be started in a local cluster created by trimaran up",
                   "specify --dir, or start the node on its own machine: trimaran server --name NAME"
                       + " --cache-shards "
-                      + ring.vnodes().size()
+                      + ring.shards().size()
                       + " --cache-seeds "
                       + ring.nodes().getFirst().text("bus")
                       + " ..."))
@@ -112,22 +112,22 @@ abstract sealed class RingChange extends ConsoleCommand {
 
     private void report(String name, RingState ring, boolean wasMember) {
       RingReply node = ring.node(name).orElseGet(() -> RingReply.of(null));
-      long storedVnodes = node.number("in_sets_of");
+      long storedShards = node.number("in_sets_of");
       String detail;
       if (noWait) {
         detail = "its data is moving in the background; see trimaran ring show";
-      } else if (ring.vnodes().size() > 1) {
+      } else if (ring.shards().size() > 1) {
         detail =
             "it holds "
-                + storedVnodes
+                + storedShards
                 + " of "
-                + ring.vnodes().size()
+                + ring.shards().size()
                 + " shards, "
                 + node.number("primary_of")
                 + " as primary";
       } else {
         detail =
-            storedVnodes > 0
+            storedShards > 0
                 ? "it holds all keys"
                 : "it serves clients, and receives a replica if another node fails";
       }

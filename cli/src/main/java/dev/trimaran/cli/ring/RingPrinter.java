@@ -112,30 +112,29 @@ final class RingPrinter {
   }
 
   /**
-   * Prints a map with one column for each shard (virtual node). Each cell holds the symbol of a
-   * server that stores the shard. The first row shows the primaries, and further rows show the
-   * replicas.
+   * Prints a map with one column for each shard. Each cell holds the symbol of a server that stores
+   * the shard. The first row shows the primaries, and further rows show the replicas.
    */
   private void printMap(PrintStream out) {
     Map<String, String> symbols = symbols();
-    List<RingReply> vnodes = ring.vnodes();
-    int width = RingState.SLOTS / vnodes.size();
+    List<RingReply> shards = ring.shards();
+    int width = RingState.SLOTS / shards.size();
     String legend =
         symbols.entrySet().stream()
             .map(symbol -> symbol.getValue() + " = " + symbol.getKey())
             .collect(Collectors.joining(", "));
     Table table = new Table("SLOTS", "", "SHARDS (" + legend + ")");
-    for (int first = 0; first < vnodes.size(); first += SYMBOLS_PER_LINE) {
+    for (int first = 0; first < shards.size(); first += SYMBOLS_PER_LINE) {
       List<RingReply> line =
-          vnodes.subList(first, Math.min(vnodes.size(), first + SYMBOLS_PER_LINE));
+          shards.subList(first, Math.min(shards.size(), first + SYMBOLS_PER_LINE));
       String slots = first * width + "-" + ((first + line.size()) * width - 1);
-      table.row(slots, "primary", line(line, symbols, vnode -> vnode.text("primary")));
+      table.row(slots, "primary", line(line, symbols, shard -> shard.text("primary")));
       int replicas =
-          line.stream().mapToInt(vnode -> RingState.replicas(vnode).size()).max().orElse(0);
+          line.stream().mapToInt(shard -> RingState.replicas(shard).size()).max().orElse(0);
       for (int i = 0; i < replicas; i++) {
         int before = i;
         Function<RingReply, String> replica =
-            vnode -> RingState.replicas(vnode).stream().skip(before).findFirst().orElse("");
+            shard -> RingState.replicas(shard).stream().skip(before).findFirst().orElse("");
         table.row("", "replica", line(line, symbols, replica));
       }
     }
@@ -143,9 +142,9 @@ final class RingPrinter {
   }
 
   private static String line(
-      List<RingReply> vnodes, Map<String, String> symbols, Function<RingReply, String> nodeName) {
-    return vnodes.stream()
-        .map(vnode -> symbols.getOrDefault(nodeName.apply(vnode), "."))
+      List<RingReply> shards, Map<String, String> symbols, Function<RingReply, String> nodeName) {
+    return shards.stream()
+        .map(shard -> symbols.getOrDefault(nodeName.apply(shard), "."))
         .collect(Collectors.joining());
   }
 

@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /**
  * The state of the cache cluster (the ring) as seen by one node, parsed from the reply to {@code
- * RING SHOW}. A virtual node is a shard that covers a range of hash slots.
+ * RING SHOW}. A shard covers a range of hash slots.
  */
 record RingState(RingReply reply) {
 
@@ -32,7 +32,7 @@ record RingState(RingReply reply) {
     return nodes().stream().filter(node -> node.text("name").equals(name)).findFirst();
   }
 
-  List<RingReply> vnodes() {
+  List<RingReply> shards() {
     return reply.parts("vnodes");
   }
 
@@ -40,10 +40,10 @@ record RingState(RingReply reply) {
     return node.text("health").equals("alive");
   }
 
-  /** Returns the in-sync replicas of a virtual node, excluding its primary. */
-  static List<String> replicas(RingReply vnode) {
-    return vnode.texts("in_sync").stream()
-        .filter(name -> !name.equals(vnode.text("primary")))
+  /** Returns the in-sync replicas of a shard, excluding its primary. */
+  static List<String> replicas(RingReply shard) {
+    return shard.texts("in_sync").stream()
+        .filter(name -> !name.equals(shard.text("primary")))
         .sorted()
         .toList();
   }
@@ -61,18 +61,18 @@ record RingState(RingReply reply) {
   }
 
   List<Range> ranges() {
-    List<RingReply> vnodes = vnodes();
+    List<RingReply> shards = shards();
     List<Range> ranges = new ArrayList<>();
-    for (int vnode = 0; vnode < vnodes.size(); vnode++) {
-      int width = SLOTS / vnodes.size();
-      String primary = vnodes.get(vnode).text("primary");
-      List<String> replicas = replicas(vnodes.get(vnode));
+    for (int shard = 0; shard < shards.size(); shard++) {
+      int width = SLOTS / shards.size();
+      String primary = shards.get(shard).text("primary");
+      List<String> replicas = replicas(shards.get(shard));
       boolean extendsPrevious =
-          vnode > 0
+          shard > 0
               && ranges.getLast().primary().equals(primary)
               && ranges.getLast().replicas().equals(replicas);
-      int first = extendsPrevious ? ranges.removeLast().firstSlot() : vnode * width;
-      ranges.add(new Range(first, (vnode + 1) * width - 1, primary, replicas));
+      int first = extendsPrevious ? ranges.removeLast().firstSlot() : shard * width;
+      ranges.add(new Range(first, (shard + 1) * width - 1, primary, replicas));
     }
     return ranges;
   }

@@ -149,7 +149,7 @@ record CacheStatusReport(List<Outcome> outcomes) {
         cache
             .inRing()
             .ifPresent(node ->
-                Collections.addAll(cells, node.primaryOf(), node.storedVnodes(), node.name()));
+                Collections.addAll(cells, node.primaryOf(), node.storedShards(), node.name()));
       }
       case NoAnswer failure ->
           Collections.addAll(

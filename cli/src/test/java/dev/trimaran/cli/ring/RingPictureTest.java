@@ -22,10 +22,10 @@ class RingPictureTest {
    * remaining shards, which have no other replica.
    */
   private static String picture(String first, String second, IntPredicate chosen, boolean listed) {
-    List<List<Object>> vnodes =
+    List<List<Object>> shards =
         IntStream.range(0, 256)
-            .mapToObj(vnode ->
-                chosen.test(vnode)
+            .mapToObj(shard ->
+                chosen.test(shard)
                     ? List.<Object>of("primary", first, "in-sync", List.of(second, first))
                     : List.<Object>of("primary", second, "in-sync", List.of(second)))
             .toList();
@@ -36,7 +36,7 @@ class RingPictureTest {
             "nodes",
             List.of(node(first, "alive"), node(second, "dead")),
             "vnodes",
-            vnodes);
+            shards);
     var out = new ByteArrayOutputStream();
     new RingPrinter(new RingState(RingReply.of(reply)))
         .print(new PrintStream(out, true, UTF_8), listed);
@@ -45,7 +45,7 @@ class RingPictureTest {
 
   @Test
   void listsSlotRangesWhenThereAreFew() {
-    assertThat(picture("n1", "n2", vnode -> vnode < 64, false))
+    assertThat(picture("n1", "n2", shard -> shard < 64, false))
         .containsPattern("0-4095 +n1 +n2\n4096-16383 +n2 +-\n")
         .contains("50 %")
         .contains("ring: 1 of 2 nodes alive; 256 shards: 0 unavailable, 2 under-replicated");
@@ -53,11 +53,11 @@ class RingPictureTest {
 
   @Test
   void drawsManySlotRangesAsAMapUnlessAListIsRequested() {
-    assertThat(picture("n1", "n2", vnode -> vnode % 2 == 0, false))
+    assertThat(picture("n1", "n2", shard -> shard % 2 == 0, false))
         .contains("1 = n1, 2 = n2", "primary  " + "12".repeat(32), "replica  " + "2.".repeat(32))
         .hasLineCount(15);
-    assertThat(picture("east-1", "west-1", vnode -> vnode % 2 == 0, false))
+    assertThat(picture("east-1", "west-1", shard -> shard % 2 == 0, false))
         .contains("a = east-1, b = west-1");
-    assertThat(picture("n1", "n2", vnode -> vnode % 2 == 0, true)).containsPattern("64-127 +n2");
+    assertThat(picture("n1", "n2", shard -> shard % 2 == 0, true)).containsPattern("64-127 +n2");
   }
 }

@@ -65,7 +65,7 @@ record SharedSetting(Setting setting, Rule rule, String value) {
     }
     if (config.cache().ring().isPresent()) {
       var node = config.cache().ring().get().node();
-      all.add(equal(Setting.CACHE_VNODES, node.shape().vnodes()));
+      all.add(equal(Setting.CACHE_SHARDS, node.shape().shards()));
       all.add(equal(Setting.CACHE_DATABASES, config.cache().config().memory().databases()));
       if (foundsCache) { // Later, each node compares its setting with the stored factor.
         all.add(equal(Setting.CACHE_COPIES, node.shape().copies()));
@@ -75,7 +75,7 @@ record SharedSetting(Setting setting, Rule rule, String value) {
       all.add(advisory(Setting.CACHE_WRITE_CONSISTENCY, node.defaultConsistency().write()));
       all.add(advisory(Setting.CACHE_READ_CONSISTENCY, node.defaultConsistency().read()));
     } else if (config.roles().contains(Role.CACHE)) {
-      all.add(equal(Setting.CACHE_VNODES, OFF));
+      all.add(equal(Setting.CACHE_SHARDS, OFF));
     }
     all.add(
         advisory(
@@ -133,7 +133,7 @@ record SharedSetting(Setting setting, Rule rule, String value) {
         switch (setting) {
           case EVENTS_MASTER_KEY_FILE ->
               "To rotate the key, first add the new key as the second line on every member";
-          case CACHE_VNODES ->
+          case CACHE_SHARDS ->
               "To change the number, restore a backup into a new cluster; see"
                   + " docs/operations/backup.md";
           case CACHE_COPIES ->

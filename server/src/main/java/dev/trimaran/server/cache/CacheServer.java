@@ -50,9 +50,9 @@ import org.slf4j.LoggerFactory;
  * Runs the cache within a server process. This class owns the cache node and its files. If the
  * cache is the server's only role, it also serves the health probes.
  *
- * <p>In a cache cluster, the <em>cluster table</em> records which nodes store which virtual nodes
- * (shards). The table is replicated by a Raft group, whose members are called <em>voters</em>. On a
- * voter, this class also runs that group.
+ * <p>In a cache cluster, the <em>cluster table</em> records which nodes store which shards. The
+ * table is replicated by a Raft group, whose members are called <em>voters</em>. On a voter, this
+ * class also runs that group.
  */
 public final class CacheServer implements AutoCloseable {
 
@@ -408,17 +408,14 @@ public final class CacheServer implements AutoCloseable {
     return node.isSaving();
   }
 
-  /**
-   * Returns whether this node is handing its virtual nodes over to other nodes as part of a
-   * shutdown.
-   */
+  /** Returns whether this node is handing its shards over to other nodes as part of a shutdown. */
   public boolean isLeaving() {
     return isLeaving;
   }
 
   /**
-   * Starts a background thread that hands the virtual nodes over to other nodes and then closes
-   * this node. Does nothing for a standalone cache.
+   * Starts a background thread that hands the shards over to other nodes and then closes this node.
+   * Does nothing for a standalone cache.
    */
   public synchronized void leave() {
     if (closing == null && node.ring().isPresent()) {
@@ -428,10 +425,10 @@ public final class CacheServer implements AutoCloseable {
   }
 
   /**
-   * Waits until this node has handed over its virtual nodes, and then closes the cluster table's
-   * Raft group. The group must stay open during the handover, because the handover updates the
-   * table. This method does not wait for the cache's final snapshot, which can take a long time.
-   * Closing the group first lets another node become its leader in the meantime.
+   * Waits until this node has handed over its shards, and then closes the cluster table's Raft
+   * group. The group must stay open during the handover, because the handover updates the table.
+   * This method does not wait for the cache's final snapshot, which can take a long time. Closing
+   * the group first lets another node become its leader in the meantime.
    */
   public synchronized void awaitHandover() {
     leave();

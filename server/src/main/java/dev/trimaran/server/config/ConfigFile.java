@@ -69,7 +69,7 @@ final class ConfigFile {
       } else {
         Setting setting = requireKnownKey(path, key);
         String text = text(path, key, value);
-        if (setting == Setting.CACHE_VNODES && text.isBlank()) {
+        if (setting == Setting.CACHE_SHARDS && text.isBlank()) {
           throw new ConfigException(
               "%s in %s is empty; give 1 or 256, or remove the line for a standalone cache"
                   .formatted(key, path));

@@ -201,7 +201,7 @@ public final class ConfigReader {
     if (!roles.contains(Role.CACHE)) {
       throw settings.error(
           "%s is set, but this node does not run the cache; add cache to %s",
-          Setting.CACHE_VNODES, Setting.ROLES);
+          Setting.CACHE_SHARDS, Setting.ROLES);
     }
     return roles;
   }

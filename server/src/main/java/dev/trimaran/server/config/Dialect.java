@@ -46,7 +46,7 @@ public record Dialect(
     for (Setting setting : Setting.values()) {
       flags.put(setting.flag(), new FlagKind.SettingFlag(setting));
     }
-    addSettingFlag(flags, "cache-vnodes", Setting.CACHE_VNODES);
+    addSettingFlag(flags, "cache-vnodes", Setting.CACHE_SHARDS);
     return new Dialect(
         "trimaran server", "TRIMARAN_", Collections.unmodifiableMap(flags), Map.of());
   }

@@ -61,7 +61,7 @@ final class RingConfigReader {
    * @param voters all voters, or an empty list if this node is not a voter
    */
   Optional<ServerConfig.Ring> read(String name, List<MemberSpec> voters, Path dataDir) {
-    if (settings.text(Setting.CACHE_VNODES).isEmpty()) {
+    if (settings.text(Setting.CACHE_SHARDS).isEmpty()) {
       requireStandalone();
       return Optional.empty();
     }
@@ -70,7 +70,7 @@ final class RingConfigReader {
           "this node joins through %s but has no name; set --name to a name that is unique in the cluster",
           Setting.CACHE_SEEDS);
     }
-    int vnodes = Integer.parseInt(parser.oneOf(Setting.CACHE_VNODES, Set.of("1", "256")));
+    int shards = Integer.parseInt(parser.oneOf(Setting.CACHE_SHARDS, Set.of("1", "256")));
     int copies = replicationFactor(dataDir);
     RingAddresses addresses = new RingAddresses(settings, parser, name, voters);
     NodeSettings node =
@@ -84,7 +84,7 @@ final class RingConfigReader {
                     (int) parser.number(Setting.CACHE_WEIGHT, 1, NodeFacts.MAX_WEIGHT),
                     !voters.isEmpty(),
                     NodeFacts.RELEASE),
-                new RingShape(new Slots(vnodes), copies, Math.max(1, voters.size())),
+                new RingShape(new Slots(shards), copies, Math.max(1, voters.size())),
                 addresses.seeds().stream().map(HostPort::toString).toList(),
                 rules(),
                 new Consistency(

@@ -233,7 +233,7 @@ final class SecurityConfigReader {
     List<HostPort> addresses =
         Stream.of(listens)
             .filter(
-                s -> s != Setting.CACHE_CLUSTER_LISTEN || settings.isGiven(Setting.CACHE_VNODES))
+                s -> s != Setting.CACHE_CLUSTER_LISTEN || settings.isGiven(Setting.CACHE_SHARDS))
             .flatMap(setting -> parser.addresses(setting).stream())
             .toList();
     long clear = addresses.stream().filter(address -> address.scheme() == Scheme.HTTP).count();

@@ -76,8 +76,8 @@ public enum Setting {
   CACHE_IMPORT_SKIP_UNSUPPORTED(
       "cache.import-skip-unsupported", "cache-import-skip-unsupported", "false"),
   CACHE_TRANSPORT("cache.transport", "cache-transport", "auto"),
-  CACHE_VNODES("cache.shards", "cache-shards", ""),
-  // The settings from here through CACHE_DISCARD_DATA are rejected unless CACHE_VNODES is set.
+  CACHE_SHARDS("cache.shards", "cache-shards", ""),
+  // The settings from here through CACHE_DISCARD_DATA are rejected unless CACHE_SHARDS is set.
   CACHE_COPIES("cache.copies", "cache-copies", "2"),
   CACHE_MIN_COPIES("cache.min-copies", "cache-min-copies", "1"),
   CACHE_CLUSTER_LISTEN("cache.cluster-listen", "cache-cluster-listen", "127.0.0.1:7001"),
@@ -158,7 +158,7 @@ public enum Setting {
    * members use it when they compare their settings.
    */
   public String originalKey() {
-    return this == CACHE_VNODES ? "cache.vnodes" : key;
+    return this == CACHE_SHARDS ? "cache.vnodes" : key;
   }
 
   /** Returns the name of the flag, without the leading dashes. */
@@ -213,7 +213,7 @@ public enum Setting {
    */
   void putOnce(Map<Setting, Value> values, Value value) {
     Value other = values.put(this, value);
-    if (this == CACHE_VNODES && other != null && !other.text().equals(value.text())) {
+    if (this == CACHE_SHARDS && other != null && !other.text().equals(value.text())) {
       throw new ConfigException(
           "%s is set twice, with different values (%s); remove one of them"
               .formatted(key, value.origin()));

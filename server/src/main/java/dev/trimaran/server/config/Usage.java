@@ -129,7 +129,7 @@ public final class Usage {
       case "peer", "cluster", "raft" -> "Cluster membership and Raft";
       case "tls" -> "TLS";
       case "client", "store", "auth" -> "Key-value store";
-      case "cache" -> setting.compareTo(Setting.CACHE_VNODES) < 0 ? "Cache" : "Cache cluster";
+      case "cache" -> setting.compareTo(Setting.CACHE_SHARDS) < 0 ? "Cache" : "Cache cluster";
       case "events" -> "Event store";
       default -> "Monitoring and fault injection";
     };

@@ -26,8 +26,8 @@ record CacheBrowser(CacheClient client, boolean isInRing) {
 
   /**
    * The {@code COUNT} of each {@code SCAN} in a search. In a sharded cluster, one {@code SCAN} may
-   * examine this many keys in every virtual node, so many small calls limit the work better than
-   * one large call.
+   * examine this many keys in every shard, so many small calls limit the work better than one large
+   * call.
    */
   private static final int SEARCH_COUNT = 100;
 

@@ -112,13 +112,13 @@ final class RedisMetrics {
 
   /** Adds the values that {@code CLUSTER INFO} reports. */
   private static void cluster(Samples samples, Map<String, Long> ring) {
-    Long vnodes = ring.get("ring_vnodes");
+    Long shards = ring.get("ring_vnodes");
     Long unavailable = ring.get("ring_vnodes_unavailable");
     Long nodes = ring.get("ring_nodes");
-    if (vnodes == null || unavailable == null || nodes == null) {
+    if (shards == null || unavailable == null || nodes == null) {
       return; // This node has not received the cluster's state yet.
     }
-    long failed = unavailable * Slots.COUNT / vnodes;
+    long failed = unavailable * Slots.COUNT / shards;
     samples.gauge(
         "cluster_state", "1 if any slot has a primary, otherwise 0.", failed < Slots.COUNT ? 1 : 0);
     samples.gauge("cluster_slots_ok", "Slots with a primary.", Slots.COUNT - failed);

@@ -125,7 +125,7 @@ final class RestorePlan implements Closeable {
       return recorded;
     }
     int factor = node.isFactorGiven() ? node.shape().copies() : recorded.factor();
-    CacheShape chosen = new CacheShape(node.shape().vnodes(), factor);
+    CacheShape chosen = new CacheShape(node.shape().shards(), factor);
     if (!chosen.equals(recorded)) {
       notes.add(
           "the backup's cache had %s, but this node's settings give it %s"

@@ -69,9 +69,9 @@ class CacheOperationsIT {
   @ParameterizedTest
   @ValueSource(ints = {1, 256})
   @Tag("soak")
-  void aRollingRestartOfFullNodesEvictsNothing(int vnodes) throws Exception {
+  void aRollingRestartOfFullNodesEvictsNothing(int shards) throws Exception {
     String limit = "--cache-max-memory=" + MAX_MEMORY;
-    prepare(vnodes);
+    prepare(shards);
     startVoters(limit, "--cache-save=", "--cache-max-memory-policy=allkeys-s3fifo");
     int keys = 0;
     for (; fullest() < MAX_MEMORY * 0.85; keys += BATCH) {
@@ -87,23 +87,23 @@ class CacheOperationsIT {
         }
         assertThat(count(keys, LARGE)).as("keys with %s", policy).isEqualTo(keys);
       }
-      load.verify("rolling restarts, " + vnodes + " shards");
+      load.verify("rolling restarts, " + shards + " shards");
     }
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 256})
   @Tag("soak")
-  void allKeysSurviveAddingAndRemovingANode(int vnodes) throws Exception {
+  void allKeysSurviveAddingAndRemovingANode(int shards) throws Exception {
     int keys = Soak.size(50_000, 1_000_000);
-    prepare(vnodes);
+    prepare(shards);
     startVoters("--cache-save=");
     write(0, keys, SMALL);
     try (var load = new RecordingLoad(cluster)) {
       start(4, "--cache-save=");
       awaitSettled();
       // An unsharded cluster moves data to a new node only when other nodes leave.
-      List<String> leaving = vnodes == 1 ? List.of("n1", "n2") : List.of();
+      List<String> leaving = shards == 1 ? List.of("n1", "n2") : List.of();
       leaving.forEach(name -> ring("REMOVE", name));
       cluster.await("n4 has data", () -> info(4, "ring", "ring_keys_held") > keys / 4);
       awaitSettled();
@@ -111,16 +111,16 @@ class CacheOperationsIT {
       ring("REMOVE", "n4");
       assertThat(cluster.layout().server(4).awaitExit(Await.TIMEOUT)).isZero();
       awaitSettled();
-      load.verify(keys + " keys, " + vnodes + " shards");
+      load.verify(keys + " keys, " + shards + " shards");
     }
     assertThat(count(keys, SMALL)).isEqualTo(keys);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 256})
-  void noKeyReappearsAfterFlushAllDuringAMigration(int vnodes) throws Exception {
+  void noKeyReappearsAfterFlushAllDuringAMigration(int shards) throws Exception {
     int keys = 30_000;
-    prepare(vnodes);
+    prepare(shards);
     startVoters("--cache-move-rate=1mb");
     write(0, keys, LARGE);
     try (var load = new RecordingLoad(cluster);
@@ -137,16 +137,16 @@ class CacheOperationsIT {
       ring("ADD", "n" + leaving);
       restart(3 - leaving); // Replicas become primaries, so their data is read too.
       awaitSettled();
-      load.verify("FLUSHALL during a move, " + vnodes + " shards");
+      load.verify("FLUSHALL during a move, " + shards + " shards");
     }
     assertThat(count(keys, LARGE)).isZero();
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 256})
-  void aStandaloneNodeGrowsToThree(int vnodes) throws Exception {
+  void aStandaloneNodeGrowsToThree(int shards) throws Exception {
     int keys = 20_000;
-    prepare(vnodes);
+    prepare(shards);
     launch(1, cluster.layout().standaloneCache(1, cluster.program()));
     cluster.awaitProbe(METRICS, "/readyz");
     write(0, keys, SMALL);
@@ -158,15 +158,15 @@ class CacheOperationsIT {
       start(3);
       awaitSettled();
       cluster.shutDown(1);
-      load.verify("one node to three, " + vnodes + " shards");
+      load.verify("one node to three, " + shards + " shards");
     }
     assertThat(count(keys, SMALL)).isEqualTo(keys);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 256})
-  void aRollingUpgradeFromTheLastReleaseKeepsAllKeys(int vnodes) throws Exception {
-    upgradeFrom(TestProgram.LAST_RELEASE, vnodes);
+  void aRollingUpgradeFromTheLastReleaseKeepsAllKeys(int shards) throws Exception {
+    upgradeFrom(TestProgram.LAST_RELEASE, shards);
   }
 
   @ParameterizedTest
@@ -185,13 +185,13 @@ class CacheOperationsIT {
     "0.2.0, 256"
   })
   @Tag("older-releases")
-  void aRollingUpgradeFromAnOlderReleaseKeepsAllKeys(String release, int vnodes) throws Exception {
-    upgradeFrom(release, vnodes);
+  void aRollingUpgradeFromAnOlderReleaseKeepsAllKeys(String release, int shards) throws Exception {
+    upgradeFrom(release, shards);
   }
 
-  private void upgradeFrom(String release, int vnodes) throws Exception {
+  private void upgradeFrom(String release, int shards) throws Exception {
     int keys = 20_000;
-    prepare(vnodes);
+    prepare(shards);
     Program earlier = TestProgram.release(release, "1g");
     VOTERS.forEach(node -> start(earlier, node));
     awaitSettled();
@@ -202,7 +202,7 @@ class CacheOperationsIT {
         restart(node);
       }
       awaitSettled();
-      load.verify("rolling upgrade, " + vnodes + " shards");
+      load.verify("rolling upgrade, " + shards + " shards");
     }
     assertThat(count(keys, LARGE)).isEqualTo(keys);
   }
@@ -251,10 +251,10 @@ class CacheOperationsIT {
     return found;
   }
 
-  private void prepare(int vnodes) throws IOException {
+  private void prepare(int shards) throws IOException {
     var spec =
         new ClusterSpec(
-            TestProgram.server(), Set.of(Role.CACHE), 3, vnodes, false, Duration.ofMinutes(2));
+            TestProgram.server(), Set.of(Role.CACHE), 3, shards, false, Duration.ofMinutes(2));
     cluster = ClusterUnderTest.prepare(spec, directory);
   }
 
@@ -275,7 +275,7 @@ class CacheOperationsIT {
   private void start(Program program, int node) {
     // The failure timeout is long, because a busy machine must not cause failovers.
     Program member =
-        program.with("--cache-vnodes=" + cluster.spec().vnodes(), "--cache-failure-timeout=2s");
+        program.with("--cache-shards=" + cluster.spec().shards(), "--cache-failure-timeout=2s");
     ClusterLayout layout = cluster.layout();
     launch(
         node,

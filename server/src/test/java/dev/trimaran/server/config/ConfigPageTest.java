@@ -32,7 +32,7 @@ class ConfigPageTest {
     for (Setting setting : Setting.values()) {
       String section = setting.key().substring(0, setting.key().indexOf('.'));
       StringBuilder rows = sections.computeIfAbsent(section, name -> table("## `[" + name + "]`"));
-      if (setting == Setting.CACHE_VNODES) {
+      if (setting == Setting.CACHE_SHARDS) {
         rows.append(table("### Cache cluster"));
       }
       rows.append(row(setting));

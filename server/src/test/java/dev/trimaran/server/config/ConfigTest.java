@@ -123,7 +123,7 @@ class ConfigTest {
                   resolve(Map.of(), "--config", file.toString()),
                   resolve(Map.of(Setting.variable("TRIMARAN_CACHE_", name), "256")),
                   ResolvedSettings.ofKeys(Map.of("cache." + name, "256"))))
-          .allMatch(settings -> settings.text(Setting.CACHE_VNODES).equals("256"));
+          .allMatch(settings -> settings.text(Setting.CACHE_SHARDS).equals("256"));
     }
     assertThatThrownBy(
             () -> resolve(Map.of("TRIMARAN_CACHE_SHARDS", "1", "TRIMARAN_CACHE_VNODES", "256")))

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests the settings of a cache cluster. No test opens a socket or resolves a host name. */
 class RingConfigTest {
 
-  private static final String NODE = "--name n1 --roles cache --cache-vnodes 1 ";
+  private static final String NODE = "--name n1 --roles cache --cache-shards 1 ";
   private static final String THREE =
       "--initial-cluster n1=127.0.0.1:1,n2=127.0.0.1:2,n3=127.0.0.1:3 ";
   private static final Map<String, String> SECRETS =
@@ -81,7 +81,7 @@ class RingConfigTest {
       delimiter = '|',
       value = {"--log-level info", THREE})
   void aNodeOutsideTheInitialClusterUsesSeedsAndRunsOnlyTheCache(String more) {
-    String line = "--name n4 --cache-vnodes 256 --cache-seeds 127.0.0.1:17001,[::1]:17011 " + more;
+    String line = "--name n4 --cache-shards 256 --cache-seeds 127.0.0.1:17001,[::1]:17011 " + more;
     assertThat(read(line).roles()).containsExactly(ServerConfig.Role.CACHE);
     assertThat(read(line).runsRaftGroup()).isFalse();
     assertThat(ring(line).node().seeds()).containsExactly("127.0.0.1:17001", "[::1]:17011");
@@ -162,8 +162,8 @@ class RingConfigTest {
       quoteCharacter = '"',
       textBlock =
           """
-          --cache-vnodes 16                       | expected one of [1, 256]
-          --cache-vnodes= --cache-copies 3        | --cache-copies applies only to a cache cluster
+          --cache-shards 16                       | expected one of [1, 256]
+          --cache-shards= --cache-copies 3        | --cache-copies applies only to a cache cluster
           --roles kv                              | add cache to --roles
           --roles kv,cache --cache-seeds [::1]:1  | can run only the cache
           --initial-cluster n2=127.0.0.1:2        | does not list this node
@@ -194,7 +194,7 @@ class RingConfigTest {
 
   @Test
   void aNodeThatJoinsNeedsAName() {
-    assertThatThrownBy(() -> read("--cache-vnodes 1 --cache-seeds 127.0.0.1:1"))
+    assertThatThrownBy(() -> read("--cache-shards 1 --cache-seeds 127.0.0.1:1"))
         .hasMessageContaining("set --name");
   }
 }

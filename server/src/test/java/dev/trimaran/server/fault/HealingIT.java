@@ -62,7 +62,7 @@ class HealingIT {
   private static final Program SERVER =
       TestProgram.withMasterKey(TestProgram.server("512m"))
           .with("--snapshot-count=20", "--scrub-interval=1s", "--scrub-rate=1gb")
-          .with("--cache-vnodes=256", "--cache-append-only=true", "--cache-failure-timeout=2s");
+          .with("--cache-shards=256", "--cache-append-only=true", "--cache-failure-timeout=2s");
 
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();

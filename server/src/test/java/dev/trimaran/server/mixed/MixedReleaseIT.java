@@ -162,7 +162,7 @@ class MixedReleaseIT {
     flags.add("--election-timeout-ms=2000"); // Leaders change only when the test says so.
     flags.add("--snapshot-count=20"); // Each release gets to read the other's snapshots.
     if (hasCache) {
-      flags.add("--cache-vnodes=256");
+      flags.add("--cache-shards=256");
       flags.add("--cache-copies=3"); // The old node replicates every write.
       flags.add("--cache-write-consistency=all");
       flags.add("--cache-append-only=true");

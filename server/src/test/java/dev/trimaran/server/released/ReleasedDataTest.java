@@ -148,7 +148,7 @@ class ReleasedDataTest {
     ReleasedData copy = ReleasedData.unpack(own);
     List<String> ports = FreePorts.pick(6).stream().map(port -> "127.0.0.1:" + port).toList();
     String[] first = {
-      "--cache-vnodes=1",
+      "--cache-shards=1",
       "--cache-bus-listen=" + ports.get(0),
       "--cache-cluster-listen=" + ports.get(1),
       "--cache-listen=" + ports.get(4)
@@ -159,7 +159,7 @@ class ReleasedDataTest {
             "--roles=cache",
             "--data-dir=" + own.resolve("n2"),
             "--cache-listen=" + ports.get(5),
-            "--cache-vnodes=1",
+            "--cache-shards=1",
             "--cache-seeds=" + ports.get(0),
             "--cache-bus-listen=" + ports.get(2),
             "--cache-cluster-listen=" + ports.get(3));

@@ -85,7 +85,7 @@ final class ClusterStart {
     if (restored == null) {
       return given;
     }
-    int shards = Objects.requireNonNullElse(given.vnodes(), restored.shards());
+    int shards = Objects.requireNonNullElse(given.shards(), restored.shards());
     String factor = Integer.toString(restored.factor());
     if (shards != restored.shards()
         || !options.flags().given().value("--cache-copies").orElse(factor).equals(factor)) {

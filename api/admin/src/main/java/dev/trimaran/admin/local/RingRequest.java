@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
  * The requested cache cluster. A null value keeps the setting of an existing cluster, or selects
  * the default.
  *
- * @param vnodes the number of shards, 1 or 256
+ * @param shards the number of shards, 1 or 256
  * @param clusterPort the port of node 1 for Redis Cluster clients
  */
-public record RingRequest(@Nullable Integer vnodes, @Nullable Integer clusterPort) {
+public record RingRequest(@Nullable Integer shards, @Nullable Integer clusterPort) {
 
   public static final RingRequest DEFAULT = new RingRequest(null, null);
 
@@ -21,9 +21,9 @@ public record RingRequest(@Nullable Integer vnodes, @Nullable Integer clusterPor
 
   /** Rejects invalid options. These checks do not depend on whether a cluster already exists. */
   void check(ServerFlags serverFlags) {
-    if (vnodes != null && vnodes != UNSHARDED && vnodes != SHARDED) {
+    if (shards != null && shards != UNSHARDED && shards != SHARDED) {
       throw TrimaranException.usage(
-          "--cache-shards is " + vnodes + ", but must be 1 or 256",
+          "--cache-shards is " + shards + ", but must be 1 or 256",
           "use --cache-shards 256 to shard the keys across all nodes");
     }
     if (serverFlags.value("--cache-shards").isPresent()
@@ -44,17 +44,17 @@ public record RingRequest(@Nullable Integer vnodes, @Nullable Integer clusterPor
    */
   Layout applyTo(Layout layout, boolean isDown, int size) {
     Layout.Ring ring = layout.ring();
-    if (layout.hasRing() && vnodes != null && vnodes != ring.vnodes()) {
+    if (layout.hasRing() && shards != null && shards != ring.shards()) {
       throw TrimaranException.wrongState(
           "OTHER_LAYOUT",
           "this cluster was created with --cache-shards "
-              + ring.vnodes()
+              + ring.shards()
               + ", which cannot be changed",
           "omit the flag to start this cluster, or restore a backup into a new cluster: trimaran"
               + " backup --cache, and then trimaran restore --dir");
     }
-    boolean isRequested = vnodes != null || clusterPort != null;
-    if (layout.cachePort() == 0 || (!layout.hasRing() && size == 1 && vnodes == null)) {
+    boolean isRequested = shards != null || clusterPort != null;
+    if (layout.cachePort() == 0 || (!layout.hasRing() && size == 1 && shards == null)) {
       if (isRequested) {
         throw layout.cachePort() == 0
             ? TrimaranException.usage(
@@ -68,7 +68,7 @@ public record RingRequest(@Nullable Integer vnodes, @Nullable Integer clusterPor
     Layout next =
         layout.with(
             new Layout.Ring(
-                vnodes == null ? Math.max(UNSHARDED, ring.vnodes()) : vnodes,
+                shards == null ? Math.max(UNSHARDED, ring.shards()) : shards,
                 clusterPort == null ? usualPort : clusterPort,
                 ring.added()));
     if (!isDown && isRequested && !next.equals(layout)) {

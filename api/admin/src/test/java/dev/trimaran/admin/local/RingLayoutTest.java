@@ -29,7 +29,7 @@ class RingLayoutTest {
   @Test
   void severalNodesFormAnUnshardedClusterAndOneNodeIsStandalone() {
     Layout layout = options.applyTo(THREE, true, 3);
-    assertThat(layout.ring().vnodes()).isEqualTo(1);
+    assertThat(layout.ring().shards()).isEqualTo(1);
     assertThat(layout.members()).extracting(Member::cachePort).containsExactly(6379, 6389, 6399);
     assertThat(layout.members()).extracting(Member::clusterPort).containsExactly(7001, 7011, 7021);
     assertThat(options.applyTo(new Layout(1, "127.0.0.1", 2379, 6379, 0), true, 1).hasRing())
@@ -46,7 +46,7 @@ class RingLayoutTest {
     options = new RingRequest(256, null);
     assertThatThrownBy(() -> options.applyTo(THREE, false, 3))
         .hasMessageContaining("while nodes are running");
-    assertThat(options.applyTo(THREE, true, 3).ring().vnodes()).isEqualTo(256);
+    assertThat(options.applyTo(THREE, true, 3).ring().shards()).isEqualTo(256);
   }
 
   @Test

@@ -53,7 +53,7 @@ public class ClusterFiles {
   protected static final String HOST = "host";
   protected static final String PORT_BASE = "port-base";
   protected static final String CACHE_PORT = "cache-port";
-  protected static final String VNODES = "cache-vnodes";
+  protected static final String SHARDS = "cache-vnodes";
   protected static final String CLUSTER_PORT = "cache-cluster-port";
   protected static final String ADDED = "cache-added";
   protected static final String EVENTS_PORT = "events-port";
@@ -199,7 +199,7 @@ public class ClusterFiles {
     if (nodes.isEmpty()) {
       throw noMembers();
     }
-    if (service == Service.CACHE && file.containsKey(VNODES)) {
+    if (service == Service.CACHE && file.containsKey(SHARDS)) {
       nodes.addAll(nodeNumbers(file, ADDED, founders + 1));
     } else if (service == Service.CACHE) {
       nodes.retainAll(List.of(1));

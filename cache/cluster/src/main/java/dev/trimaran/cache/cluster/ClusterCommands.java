@@ -1,7 +1,7 @@
 package dev.trimaran.cache.cluster;
 
 import dev.trimaran.cache.cluster.ClusterTopology.Endpoint;
-import dev.trimaran.cache.cluster.ClusterTopology.Shard;
+import dev.trimaran.cache.cluster.ClusterTopology.RedisShard;
 import dev.trimaran.cache.cluster.ClusterTopology.SlotRange;
 import dev.trimaran.cache.cluster.gossip.Gossip;
 import dev.trimaran.cache.core.commands.spec.Call;
@@ -14,7 +14,7 @@ import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.model.Slots;
 import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.core.protocol.session.Session;
-import dev.trimaran.cache.core.store.VNodeStore;
+import dev.trimaran.cache.core.store.ShardStore;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import dev.trimaran.cache.core.store.packed.View;
 import java.util.List;
@@ -138,7 +138,7 @@ public final class ClusterCommands {
     String self = Endpoint.idOf(view.facts());
     call.reply()
         .bulk(
-            topology(view).shards().stream()
+            topology(view).redisShards().stream()
                 .filter(shard -> shard.nodes().stream().anyMatch(node -> node.id().equals(self)))
                 .map(shard -> shard.master().id())
                 .findFirst()
@@ -173,10 +173,10 @@ public final class ClusterCommands {
   }
 
   private static void shards(Call call, RingView view) {
-    List<Shard> shards = topology(view).shards();
+    List<RedisShard> shards = topology(view).redisShards();
     Reply reply = call.reply();
     reply.array(shards.size());
-    for (Shard shard : shards) {
+    for (RedisShard shard : shards) {
       reply.map(2);
       reply.bulk("slots");
       reply.array(2 * shard.ranges().size());
@@ -204,7 +204,7 @@ public final class ClusterCommands {
 
   private static void nodes(Call call, RingView view) {
     StringBuilder lines = new StringBuilder();
-    for (Shard shard : topology(view).shards()) {
+    for (RedisShard shard : topology(view).redisShards()) {
       shard.nodes().forEach(node -> lines.append(nodeLine(call, view, shard, node)).append('\n'));
     }
     call.reply().verbatim(lines.toString());
@@ -212,7 +212,7 @@ public final class ClusterCommands {
 
   private static void replicas(Call call, RingView view) {
     String id = call.arguments().text(2);
-    for (Shard shard : topology(view).shards()) {
+    for (RedisShard shard : topology(view).redisShards()) {
       if (shard.master().id().equals(id)) {
         call.reply().array(shard.replicas().size());
         shard.replicas().forEach(node -> call.reply().bulk(nodeLine(call, view, shard, node)));
@@ -226,7 +226,7 @@ public final class ClusterCommands {
   }
 
   /** Formats a node as in {@code CLUSTER NODES}. A replica shows the epoch of its master. */
-  private static String nodeLine(Call call, RingView view, Shard shard, Endpoint node) {
+  private static String nodeLine(Call call, RingView view, RedisShard shard, Endpoint node) {
     boolean isMaster = node.equals(shard.master());
     StringBuilder line =
         new StringBuilder(
@@ -256,7 +256,8 @@ public final class ClusterCommands {
    */
   private static void info(Call call, RingView view) {
     int failed = view.unavailable().size() * view.table().shape().slots().width();
-    List<Shard> shards = view.table().nodes().isEmpty() ? List.of() : topology(view).shards();
+    List<RedisShard> shards =
+        view.table().nodes().isEmpty() ? List.of() : topology(view).redisShards();
     int knownNodes = shards.stream().mapToInt(shard -> shard.nodes().size()).sum();
     long mastersWithSlots = shards.stream().filter(shard -> !shard.ranges().isEmpty()).count();
     call.reply()
@@ -316,8 +317,8 @@ public final class ClusterCommands {
     Keyspace keys = call.keys();
     View key = new View();
     long first =
-        view.store().vnodes().slots().isSharded()
-            ? VNodeStore.firstCursor(view.store().vnodes().slots().vnode((int) slot))
+        view.store().shards().slots().isSharded()
+            ? ShardStore.firstCursor(view.store().shards().slots().shard((int) slot))
             : 0;
     keys.scan(
         first,

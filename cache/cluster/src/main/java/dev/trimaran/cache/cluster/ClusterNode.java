@@ -88,7 +88,7 @@ public final class ClusterNode {
     RoutedEngine routed = engine.routed();
     replicaStore =
         new ReplicaStore(
-            store.vnodes(), routed, host.storage(), host.memory(), settings.rules().backlogBytes());
+            store.shards(), routed, host.storage(), host.memory(), settings.rules().backlogBytes());
 
     lifecycle = new NodeLifecycle(this, effects, peers, host, randomness.nextLong());
     primaries =
@@ -102,7 +102,7 @@ public final class ClusterNode {
     router =
         new Router(
             engine,
-            store.vnodes(),
+            store.shards(),
             peers,
             primaries,
             new Router.Context(
@@ -282,7 +282,7 @@ public final class ClusterNode {
       case Message.ReplicaRequests requests -> primaries.redundancy().requested(from, requests);
       case Message.ReplicaDecisions decisions -> primaries.decided(from, decisions);
       case Message.LimitRaised ignored -> primaries.limitRaised(from);
-      case Message.Unused(int vnode) -> primaries.offered(from, vnode);
+      case Message.Unused(int shard) -> primaries.offered(from, shard);
       case Message.Query query -> router.queries().received(from, query);
       case Message.Answer answer -> router.queries().received(from, answer);
       case Message.Busy report -> router.queries().received(from, report);

@@ -20,8 +20,7 @@ import java.util.stream.Stream;
  * NODES} all print this one model, so they cannot disagree.
  *
  * <p>In Redis Cluster, a node is either a master or a replica of one master. A Trimaran node is
- * usually the primary of some virtual nodes and a replica of others, so roles are mapped as
- * follows.
+ * usually the primary of some shards and a replica of others, so roles are mapped as follows.
  *
  * <ol>
  *   <li>A node that is the primary of any slot is a master, and is never listed as a replica.
@@ -40,15 +39,15 @@ import java.util.stream.Stream;
  * </ol>
  *
  * @param ranges all slots, in order
- * @param shards one entry for each master
+ * @param redisShards one entry for each master
  */
-record ClusterTopology(List<SlotRange> ranges, List<Shard> shards) {
+record ClusterTopology(List<SlotRange> ranges, List<RedisShard> redisShards) {
 
   /** Consecutive slots with the same master. Both bounds are inclusive. */
   record SlotRange(int first, int last, Endpoint master) {}
 
-  /** A master with its slots and replicas. */
-  record Shard(Endpoint master, List<SlotRange> ranges, List<Endpoint> replicas) {
+  /** What Redis calls a shard: a master with its slots and replicas. */
+  record RedisShard(Endpoint master, List<SlotRange> ranges, List<Endpoint> replicas) {
 
     /** Returns the master, followed by the replicas. */
     List<Endpoint> nodes() {
@@ -104,14 +103,14 @@ record ClusterTopology(List<SlotRange> ranges, List<Shard> shards) {
             .map(node -> endpoints.get(node.name()))
             .filter(node -> !byMaster.containsKey(node))
             .toList();
-    List<Shard> shards = new ArrayList<>();
+    List<RedisShard> redisShards = new ArrayList<>();
     if (byMaster.size() == 1) {
-      shards.add(new Shard(ranges.getFirst().master(), ranges, withoutSlots));
+      redisShards.add(new RedisShard(ranges.getFirst().master(), ranges, withoutSlots));
     } else {
-      byMaster.forEach((master, own) -> shards.add(new Shard(master, own, List.of())));
-      withoutSlots.forEach(node -> shards.add(new Shard(node, List.of(), List.of())));
+      byMaster.forEach((master, own) -> redisShards.add(new RedisShard(master, own, List.of())));
+      withoutSlots.forEach(node -> redisShards.add(new RedisShard(node, List.of(), List.of())));
     }
-    ClusterTopology topology = new ClusterTopology(ranges, shards);
+    ClusterTopology topology = new ClusterTopology(ranges, redisShards);
     topology.check();
     return topology;
   }
@@ -120,23 +119,23 @@ record ClusterTopology(List<SlotRange> ranges, List<Shard> shards) {
     Slots slots = table.shape().slots();
     Endpoint placeholder = endpoints.values().iterator().next(); // Rule 4.
     List<SlotRange> ranges = new ArrayList<>();
-    for (int vnode = 0; vnode < slots.vnodes(); vnode++) {
-      Endpoint master = endpoints.getOrDefault(table.row(vnode).primary().node(), placeholder);
+    for (int shard = 0; shard < slots.shards(); shard++) {
+      Endpoint master = endpoints.getOrDefault(table.row(shard).primary().node(), placeholder);
       boolean continues = !ranges.isEmpty() && ranges.getLast().master().equals(master);
-      int first = continues ? ranges.removeLast().first() : slots.firstSlot(vnode);
-      ranges.add(new SlotRange(first, slots.lastSlot(vnode), master));
+      int first = continues ? ranges.removeLast().first() : slots.firstSlot(shard);
+      ranges.add(new SlotRange(first, slots.lastSlot(shard), master));
     }
     return ranges;
   }
 
   /** Returns the nodes that serve a range: its master, followed by the replicas. */
   List<Endpoint> nodes(SlotRange range) {
-    return shards.size() == 1 ? shards.getFirst().nodes() : List.of(range.master());
+    return redisShards.size() == 1 ? redisShards.getFirst().nodes() : List.of(range.master());
   }
 
   /** Returns all listed nodes. */
   List<Endpoint> nodes() {
-    return shards.stream().flatMap(shard -> shard.nodes().stream()).toList();
+    return redisShards.stream().flatMap(shard -> shard.nodes().stream()).toList();
   }
 
   private void check() {

@@ -13,7 +13,7 @@ import dev.trimaran.cache.cluster.table.FailoverRecords.Mark;
 import dev.trimaran.cache.cluster.table.Member;
 import dev.trimaran.cache.cluster.table.Row;
 import dev.trimaran.cache.cluster.table.TableCommand;
-import dev.trimaran.cache.core.store.VNodeStore;
+import dev.trimaran.cache.core.store.ShardStore;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.EnumSet;
@@ -27,19 +27,19 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A node's own part in protecting the only copy of a virtual node.
+ * A node's own part in protecting the only copy of a shard.
  *
  * <ol>
  *   <li>The node records in the table what it keeps on disk. Otherwise a failover would wait
  *       indefinitely for a node that cannot have data, or trust files that may lag.
  *   <li>If the cluster has continued without writes that this node has, the node sets its files
  *       aside. Otherwise the next resync would erase the only copy of those writes.
- *   <li>If a virtual node reopens from files that may have lagged behind, the node warns. No other
- *       node knows how this node's previous process ended. The node stores that doubt across
- *       restarts, until no in-sync replica set names an earlier incarnation of it.
+ *   <li>If a shard reopens from files that may have lagged behind, the node warns. No other node
+ *       knows how this node's previous process ended. The node stores that doubt across restarts,
+ *       until no in-sync replica set names an earlier incarnation of it.
  *   <li>A node that has discarded damaged files acts as if it were down, until no in-sync replica
  *       set names an earlier incarnation of it. Otherwise it would report empty replicas, and a
- *       virtual node whose other replicas are damaged too would reopen empty without an operator's
+ *       shard whose other replicas are damaged too would reopen empty without an operator's
  *       decision.
  * </ol>
  */
@@ -50,7 +50,7 @@ final class DataSafeguard {
 
   private final Peers peers;
   private final ReplicaStore replicaStore;
-  private final VNodeStore store;
+  private final ShardStore store;
   private final DataFiles files;
   private final BooleanSupplier hasUnsavedReplicas;
   private final Notices notices;
@@ -59,7 +59,7 @@ final class DataSafeguard {
   /** The replicas from lagging files that have not been in an in-sync replica set since. */
   private final BitSet unverified = new BitSet();
 
-  /** The rows, by virtual node, that still name an incarnation whose files may have lagged. */
+  /** The rows, by shard, that still name an incarnation whose files may have lagged. */
   private final Map<Integer, Row> inherited = new TreeMap<>();
 
   /** The entries that this node has acted on, and that the table still contains. */
@@ -76,7 +76,7 @@ final class DataSafeguard {
       Consumer<TableCommand> proposals) {
     replicaStore = node.replicaStore();
     hasUnsavedReplicas = node::hasUnsavedReplicas;
-    store = node.parts().store().vnodes();
+    store = node.parts().store().shards();
     this.peers = peers;
     this.files = files;
     this.notices = notices;
@@ -96,8 +96,8 @@ final class DataSafeguard {
     }
     List<Integer> needed =
         IntStream.range(0, peers.table().rows().size())
-            .filter(vnode ->
-                peers.table().row(vnode).inSync().stream()
+            .filter(shard ->
+                peers.table().row(shard).inSync().stream()
                     .anyMatch(member -> member.node().equals(peers.self().node())))
             .boxed()
             .toList();
@@ -122,10 +122,10 @@ final class DataSafeguard {
 
   /** Called once, when the node's loaded data has become part of the cluster. */
   void admitted() {
-    for (int vnode = 0; vnode < store.slots().vnodes() && !files.wereCurrentAtStart(); vnode++) {
-      Replica replica = replicaStore.of(vnode);
-      unverified.set(vnode, replica.isComplete() && replica.last() > ReplicaStore.OWN_DATA);
-      inherited.put(vnode, Row.FIRST);
+    for (int shard = 0; shard < store.slots().shards() && !files.wereCurrentAtStart(); shard++) {
+      Replica replica = replicaStore.of(shard);
+      unverified.set(shard, replica.isComplete() && replica.last() > ReplicaStore.OWN_DATA);
+      inherited.put(shard, Row.FIRST);
     }
   }
 
@@ -169,21 +169,21 @@ final class DataSafeguard {
     List<Abandoned> inEffect =
         Stream.of(peers.self().node(), FailoverRecords.ANY_NODE)
             .flatMap(node -> FailoverRecords.abandoned(peers.table(), node).stream())
-            .filter(entry -> peers.table().row(entry.vnode()).epoch() >= entry.epoch())
+            .filter(entry -> peers.table().row(entry.shard()).epoch() >= entry.epoch())
             .toList();
-    List<Integer> vnodes =
+    List<Integer> shards =
         inEffect.stream()
             .filter(entry -> !processed.contains(entry) && hasAbandonedData(entry))
-            .map(Abandoned::vnode)
+            .map(Abandoned::shard)
             .toList();
     processed = Set.copyOf(inEffect);
-    if (vnodes.isEmpty() || peers.rules().has(ClusterBug.ABANDONED_DATA_ERASED)) {
+    if (shards.isEmpty() || peers.rules().has(ClusterBug.ABANDONED_DATA_ERASED)) {
       return;
     }
     String directory = files.setAside();
     notices.warn(
         "shards "
-            + Notices.ranges(vnodes)
+            + Notices.ranges(shards)
             + " were reopened without data that this node has, and the cluster's data replaces it; "
             + (directory == null
                 ? "this node has no files, so its data is lost"
@@ -193,22 +193,22 @@ final class DataSafeguard {
   }
 
   private boolean hasAbandonedData(Abandoned entry) {
-    Replica replica = replicaStore.of(entry.vnode());
+    Replica replica = replicaStore.of(entry.shard());
     // The node may have returned just in time to be chosen after all.
     boolean isInUse =
-        replica.isComplete() && peers.table().row(entry.vnode()).inSync().contains(peers.self());
-    boolean areBothEmpty = entry.version() == 0 && store.count(entry.vnode()) == 0;
+        replica.isComplete() && peers.table().row(entry.shard()).inSync().contains(peers.self());
+    boolean areBothEmpty = entry.version() == 0 && store.count(entry.shard()) == 0;
     return entry.covers(replica.last()) && !isInUse && !areBothEmpty;
   }
 
   private void warnOfLaggingFiles() {
     List<Integer> reopened = new ArrayList<>();
-    for (int vnode : unverified.stream().toArray()) {
-      Row row = peers.table().row(vnode);
+    for (int shard : unverified.stream().toArray()) {
+      Row row = peers.table().row(shard);
       if (row.inSync().contains(peers.self())) {
-        unverified.clear(vnode);
-        if (row.inSync().size() == 1 && replicaStore.of(vnode).isComplete()) {
-          reopened.add(vnode);
+        unverified.clear(shard);
+        if (row.inSync().size() == 1 && replicaStore.of(shard).isComplete()) {
+          reopened.add(shard);
         }
       }
     }
@@ -227,15 +227,15 @@ final class DataSafeguard {
    */
   private void followInheritedRows() {
     List<Integer> reopened = new ArrayList<>();
-    for (int vnode : List.copyOf(inherited.keySet())) {
-      Row before = requireNonNull(inherited.remove(vnode));
-      Row row = peers.table().row(vnode);
+    for (int shard : List.copyOf(inherited.keySet())) {
+      Row before = requireNonNull(inherited.remove(shard));
+      Row row = peers.table().row(shard);
       if (row.inSync().stream().anyMatch(this::isEarlierIncarnation)) {
-        inherited.put(vnode, row);
+        inherited.put(shard, row);
       } else if (before.toFence() > 1
           && !before.inSync().contains(row.primary())
           && !row.primary().equals(peers.self())) {
-        reopened.add(vnode);
+        reopened.add(shard);
       }
     }
     if (!reopened.isEmpty()) {

@@ -3,7 +3,7 @@ package dev.trimaran.cache.cluster;
 import dev.trimaran.cache.cluster.link.Peers;
 import dev.trimaran.cache.cluster.table.NodeFacts;
 import dev.trimaran.cache.cluster.table.RingNode;
-import dev.trimaran.cache.core.store.VNodeStore;
+import dev.trimaran.cache.core.store.ShardStore;
 
 /**
  * Replaces a public seed of the key hash, with which a client could choose keys that collide. The
@@ -25,13 +25,13 @@ final class HashSeed {
   private final ClusterNode node;
   private final ClusterHost host;
   private final Peers peers;
-  private final VNodeStore store;
+  private final ShardStore store;
 
   HashSeed(ClusterNode node, ClusterHost host, Peers peers) {
     this.node = node;
     this.host = host;
     this.peers = peers;
-    store = node.parts().store().vnodes();
+    store = node.parts().store().shards();
   }
 
   /** Returns whether the seed can be chosen. An empty table is certain only on the controller. */

@@ -34,7 +34,7 @@ final class NodeLifecycle {
   /** How many failure timeouts a stopping node waits for the table to record the stop. */
   private static final int ANNOUNCE_STOP_TIMEOUTS = 2;
 
-  /** How many failure timeouts a stopping node waits to hand over its virtual nodes. */
+  /** How many failure timeouts a stopping node waits to hand over its shards. */
   private static final int HANDOVER_TIMEOUTS = 20;
 
   private enum State {
@@ -231,9 +231,9 @@ final class NodeLifecycle {
     if (!table.shape().slots().equals(settings.shape().slots())) {
       reject(
           "the cluster has "
-              + table.shape().vnodes()
+              + table.shape().shards()
               + " shards; start this node with --cache-shards "
-              + table.shape().vnodes()
+              + table.shape().shards()
               + ". To change the number, restore a backup into a new cluster; see"
               + " docs/operations/backup.md");
     } else {

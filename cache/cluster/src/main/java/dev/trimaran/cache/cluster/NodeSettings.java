@@ -9,13 +9,12 @@ import java.util.List;
 /**
  * The configuration of one node of a cluster.
  *
- * @param shape the shape of a new cluster; a joining node must match only its number of virtual
- *     nodes
+ * @param shape the shape of a new cluster; a joining node must match only its number of shards
  * @param seeds the bus addresses of other nodes; a voter needs none
  * @param defaultConsistency the default consistency levels of a client connection
  * @param discardsData whether to delete data that does not belong to the cluster, instead of
  *     failing to join
- * @param allowsPartialRestore whether to restore a backup that lacks some virtual nodes
+ * @param allowsPartialRestore whether to restore a backup that lacks some shards
  * @param isFactorGiven whether the operator has set the shape's replication factor
  */
 public record NodeSettings(

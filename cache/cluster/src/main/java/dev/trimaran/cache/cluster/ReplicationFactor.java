@@ -100,7 +100,7 @@ final class ReplicationFactor {
     }
     long bytes =
         IntStream.range(0, plan.size())
-            .filter(vnode -> plan.get(vnode).contains(node.name()))
+            .filter(shard -> plan.get(shard).contains(node.name()))
             .mapToLong(this::shardBytes)
             .sum();
     if (bytes > MAX_USAGE * metrics.maxBytes() && !mirrorsPrimary(metrics)) {
@@ -117,10 +117,10 @@ final class ReplicationFactor {
   }
 
   /** If no replica of a shard was measured, the shards of its primary count as equally large. */
-  private long shardBytes(int vnode) {
-    RingNode primary = table.running(table.row(vnode).primary());
+  private long shardBytes(int shard) {
+    RingNode primary = table.running(table.row(shard).primary());
     long average = primary == null ? 0 : view.metrics(primary).bytes() / view.inSyncShards(primary);
-    return measuredBytes.getOrDefault(vnode, average);
+    return measuredBytes.getOrDefault(shard, average);
   }
 
   /** In an unsharded cluster, a node that is as large as the primary always has room. */

@@ -32,17 +32,17 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>A node with a backup is not admitted before the decision. It therefore answers failovers as a
- * node that is still loading, which keeps every virtual node from opening empty in the meantime.
+ * node that is still loading, which keeps every shard from opening empty in the meantime.
  *
  * <ol>
  *   <li>The decision waits for a report from every founder and every other node that has joined.
  *       Otherwise the backup of a node that starts late or loads slowly would be left out.
- *   <li>It waits until every virtual node has a complete replica, unless an operator has allowed a
- *       partial restore. Otherwise a forgotten snapshot would silently lose keys.
- *   <li>If some virtual nodes have a single replica and others have more, a snapshot is probably
- *       still missing, and it may be the newest. The decision then waits a limited time.
- *   <li>For each virtual node, the complete replica with the highest version wins, and all others
- *       are deleted. Merging replicas would bring deleted keys back.
+ *   <li>It waits until every shard has a complete replica, unless an operator has allowed a partial
+ *       restore. Otherwise a forgotten snapshot would silently lose keys.
+ *   <li>If some shards have a single replica and others have more, a snapshot is probably still
+ *       missing, and it may be the newest. The decision then waits a limited time.
+ *   <li>For each shard, the complete replica with the highest version wins, and all others are
+ *       deleted. Merging replicas would bring deleted keys back.
  *   <li>A node that arrives after the decision with newer data is rejected, and its files are left
  *       alone. Its data cannot be merged with what clients have written since.
  * </ol>
@@ -118,8 +118,8 @@ final class Restore {
       return null;
     }
     List<Integer> newer =
-        IntStream.range(0, backup.vnodes())
-            .filter(vnode -> backup.version(vnode) > current.chosen().get(vnode))
+        IntStream.range(0, backup.shards())
+            .filter(shard -> backup.version(shard) > current.chosen().get(shard))
             .boxed()
             .toList();
     return newer.isEmpty() // Rule 5.
@@ -143,7 +143,7 @@ final class Restore {
       return;
     }
     if (current == null && backup != null) {
-      current = RestoreState.initial(backup.clusterId(), backup.vnodes());
+      current = RestoreState.initial(backup.clusterId(), backup.shards());
     }
     if (current == null || current.isDecided()) {
       return;
@@ -213,7 +213,7 @@ final class Restore {
           + " into one of them as dump-1.rdb, dump-2.rdb and so on";
     }
     int single = current.withReplicas(1).size();
-    boolean isUneven = single > 0 && single + missing.size() < current.sourceVnodes();
+    boolean isUneven = single > 0 && single + missing.size() < current.sourceShards();
     return isUneven && !allowsPartial && !hasWaited(GRACE_TIMEOUTS) // Rule 3.
         ? "one node's snapshot seems to be missing; waiting up to "
             + GRACE_TIMEOUTS * peers.rules().timeoutMs() / 1000
@@ -221,14 +221,14 @@ final class Restore {
         : null;
   }
 
-  /** Returns whether a virtual node of the new cluster needs data from more than one node. */
+  /** Returns whether a shard of the new cluster needs data from more than one node. */
   private boolean isSplit(RestoreState current) {
     RestoreState decided = current.decided();
-    int vnodes = settings.shape().vnodes();
-    return IntStream.range(0, vnodes)
-        .anyMatch(vnode ->
+    int shards = settings.shape().shards();
+    return IntStream.range(0, shards)
+        .anyMatch(shard ->
             current.reports().values().stream()
-                .noneMatch(report -> decided.isChosen(report, vnode, vnodes)));
+                .noneMatch(report -> decided.isChosen(report, shard, shards)));
   }
 
   boolean isDecided() {
@@ -240,17 +240,17 @@ final class Restore {
   void adopt() {
     RestoreState decided = requireNonNull(state());
     RestoreState.Report own = report();
-    int vnodes = settings.shape().vnodes();
+    int shards = settings.shape().shards();
     boolean keepsAll = peers.rules().has(ClusterBug.RESTORE_KEEPS_OUTDATED);
     loader.adoptBackup(
         peers.table().id(),
-        vnode ->
+        shard ->
             keepsAll
-                || (decided.isChosen(own, vnode, vnodes) && !decided.isMissing(vnode, vnodes)));
+                || (decided.isChosen(own, shard, shards) && !decided.isMissing(shard, shards)));
     notices.info("restored this node's part of the backup");
     List<Integer> missing =
-        IntStream.range(0, decided.sourceVnodes())
-            .filter(vnode -> decided.chosen().get(vnode) == BackupManifest.MISSING)
+        IntStream.range(0, decided.sourceShards())
+            .filter(shard -> decided.chosen().get(shard) == BackupManifest.MISSING)
             .boxed()
             .toList();
     if (!missing.isEmpty()) {

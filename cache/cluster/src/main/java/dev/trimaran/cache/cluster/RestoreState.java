@@ -21,18 +21,18 @@ import org.jspecify.annotations.Nullable;
  * Release 0.2.0 only compares that text with its own name, so it can take part as an empty node.
  *
  * <pre>
- *   backup SOURCE-CLUSTER-ID SOURCE-VNODES
+ *   backup SOURCE-CLUSTER-ID SOURCE-SHARDS
  *   report NODE TAKEN-MS ALLOWS-PARTIAL VERSION,...     one line for each node, until the decision
  *   chosen VERSION,...                                  after the decision
  * </pre>
  *
  * @param sourceId the ID of the cluster that wrote the backup
- * @param sourceVnodes the number of virtual nodes of that cluster
+ * @param sourceShards the number of shards of that cluster
  * @param reports what each node has loaded, by node name
- * @param chosen the version that is restored for each source virtual node; empty until the decision
+ * @param chosen the version that is restored for each source shard; empty until the decision
  */
 record RestoreState(
-    long sourceId, int sourceVnodes, SortedMap<String, Report> reports, List<Long> chosen) {
+    long sourceId, int sourceShards, SortedMap<String, Report> reports, List<Long> chosen) {
 
   private static final String PREFIX = "backup ";
   private static final int RADIX = Character.MAX_RADIX;
@@ -42,24 +42,24 @@ record RestoreState(
    *
    * @param takenMs when its newest snapshot was taken, or 0 if it has none
    * @param allowsPartial whether it was started with {@code --cache-restore-partial}
-   * @param versions the version of its replica of each source virtual node; empty if it has none
+   * @param versions the version of its replica of each source shard; empty if it has none
    */
   record Report(long takenMs, boolean allowsPartial, List<Long> versions) {
 
-    long version(int vnode) {
-      return versions.isEmpty() ? MISSING : versions.get(vnode);
+    long version(int shard) {
+      return versions.isEmpty() ? MISSING : versions.get(shard);
     }
   }
 
   RestoreState {
     Checks.that(
-        chosen.isEmpty() || (chosen.size() == sourceVnodes && reports.isEmpty()),
+        chosen.isEmpty() || (chosen.size() == sourceShards && reports.isEmpty()),
         "a decision covers every shard and replaces the reports");
   }
 
   /** Returns the state before the first report. */
-  static RestoreState initial(long sourceId, int sourceVnodes) {
-    return new RestoreState(sourceId, sourceVnodes, new TreeMap<>(), List.of());
+  static RestoreState initial(long sourceId, int sourceShards) {
+    return new RestoreState(sourceId, sourceShards, new TreeMap<>(), List.of());
   }
 
   boolean isDecided() {
@@ -69,29 +69,27 @@ record RestoreState(
   RestoreState with(String node, Report report) {
     SortedMap<String, Report> next = new TreeMap<>(reports);
     next.put(node, report);
-    return new RestoreState(sourceId, sourceVnodes, next, chosen);
+    return new RestoreState(sourceId, sourceShards, next, chosen);
   }
 
-  /** Returns the state in which the newest reported replica of each virtual node is chosen. */
+  /** Returns the state in which the newest reported replica of each shard is chosen. */
   RestoreState decided() {
     List<Long> newest =
-        IntStream.range(0, sourceVnodes)
-            .mapToObj(vnode ->
+        IntStream.range(0, sourceShards)
+            .mapToObj(shard ->
                 reports.values().stream()
-                    .mapToLong(each -> each.version(vnode))
+                    .mapToLong(each -> each.version(shard))
                     .max()
                     .orElse(MISSING))
             .toList();
-    return new RestoreState(sourceId, sourceVnodes, new TreeMap<>(), newest);
+    return new RestoreState(sourceId, sourceShards, new TreeMap<>(), newest);
   }
 
-  /**
-   * Returns the source virtual nodes of which exactly {@code count} replicas have been reported.
-   */
+  /** Returns the source shards of which exactly {@code count} replicas have been reported. */
   List<Integer> withReplicas(int count) {
-    return IntStream.range(0, sourceVnodes)
-        .filter(vnode ->
-            reports.values().stream().filter(each -> each.version(vnode) != MISSING).count()
+    return IntStream.range(0, sourceShards)
+        .filter(shard ->
+            reports.values().stream().filter(each -> each.version(shard) != MISSING).count()
                 == count)
         .boxed()
         .toList();
@@ -109,27 +107,27 @@ record RestoreState(
   }
 
   /**
-   * Returns the source virtual nodes that share slots with a virtual node of the new cluster. Both
-   * numbers of virtual nodes are powers of two, so one range of slots always contains the other.
+   * Returns the source shards that share slots with a shard of the new cluster. Both numbers of
+   * shards are powers of two, so one range of slots always contains the other.
    */
-  IntStream sources(int vnode, int vnodes) {
-    int first = vnode * sourceVnodes / vnodes;
-    return IntStream.range(first, first + Math.max(1, sourceVnodes / vnodes));
+  IntStream sources(int shard, int shards) {
+    int first = shard * sourceShards / shards;
+    return IntStream.range(first, first + Math.max(1, sourceShards / shards));
   }
 
-  /** Returns whether a report has exactly the chosen data for a virtual node of the new cluster. */
-  boolean isChosen(Report report, int vnode, int vnodes) {
-    return sources(vnode, vnodes).allMatch(source -> report.version(source) == chosen.get(source));
+  /** Returns whether a report has exactly the chosen data for a shard of the new cluster. */
+  boolean isChosen(Report report, int shard, int shards) {
+    return sources(shard, shards).allMatch(source -> report.version(source) == chosen.get(source));
   }
 
-  /** Returns whether the backup has no data at all for a virtual node of the new cluster. */
-  boolean isMissing(int vnode, int vnodes) {
-    return sources(vnode, vnodes).allMatch(source -> chosen.get(source) == MISSING);
+  /** Returns whether the backup has no data at all for a shard of the new cluster. */
+  boolean isMissing(int shard, int shards) {
+    return sources(shard, shards).allMatch(source -> chosen.get(source) == MISSING);
   }
 
   String encode() {
     StringJoiner lines = new StringJoiner("\n");
-    lines.add(PREFIX + Long.toUnsignedString(sourceId, RADIX) + " " + sourceVnodes);
+    lines.add(PREFIX + Long.toUnsignedString(sourceId, RADIX) + " " + sourceShards);
     reports.forEach((node, report) ->
         lines.add(
             String.join(

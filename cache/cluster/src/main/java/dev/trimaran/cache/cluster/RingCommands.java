@@ -130,8 +130,8 @@ final class RingCommands {
   private static void show(Reply reply, RingView view) {
     OwnershipTable table = view.table();
     List<Object> rows = new ArrayList<>();
-    for (int vnode = 0; vnode < table.rows().size(); vnode++) {
-      Row row = table.row(vnode);
+    for (int shard = 0; shard < table.rows().size(); shard++) {
+      Row row = table.row(shard);
       rows.add(
           map(
               "epoch",
@@ -141,7 +141,7 @@ final class RingCommands {
               "in-sync",
               names(row),
               "planned",
-              table.planned(vnode)));
+              table.planned(shard)));
     }
     write(
         reply,
@@ -209,15 +209,15 @@ final class RingCommands {
   private static void lookUp(Call call, RingView view) {
     Arguments all = call.arguments();
     int slot = Slots.of(all.array(), all.offset(2), all.length(2));
-    int vnode = view.table().shape().slots().vnode(slot);
-    Row row = view.table().row(vnode);
+    int shard = view.table().shape().slots().shard(slot);
+    Row row = view.table().row(shard);
     write(
         call.reply(),
         map(
             "slot",
             slot,
             "vnode",
-            vnode,
+            shard,
             "epoch",
             row.epoch(),
             "primary",
@@ -225,7 +225,7 @@ final class RingCommands {
             "in-sync",
             names(row),
             "planned",
-            view.table().planned(vnode)));
+            view.table().planned(shard)));
   }
 
   private static void plan(Call call, RingView view) {
@@ -234,9 +234,9 @@ final class RingCommands {
     Proposal proposal = proposal(call, view);
     List<List<String>> after = Allocator.plan(before, proposal.nodes(), proposal.factor());
     long moved = 0;
-    for (int vnode = 0; vnode < after.size(); vnode++) {
-      List<String> nodeNames = names(table.row(vnode));
-      moved += after.get(vnode).stream().filter(node -> !nodeNames.contains(node)).count();
+    for (int shard = 0; shard < after.size(); shard++) {
+      List<String> nodeNames = names(table.row(shard));
+      moved += after.get(shard).stream().filter(node -> !nodeNames.contains(node)).count();
     }
     Set<String> all = new TreeSet<>(table.nodes().keySet());
     after.forEach(all::addAll);

@@ -85,10 +85,10 @@ public final class RingView {
   /** Returns this node's {@link NodeMetrics}, encoded for gossip. */
   byte[] encodedMetrics() {
     return new Wire()
-        .number(store.vnodes().ownedCount())
-        .number(store.vnodes().count())
+        .number(store.shards().ownedCount())
+        .number(store.shards().count())
         .number(store.usedBytes())
-        .number(store.vnodes().evictionThreshold())
+        .number(store.shards().evictionThreshold())
         .flag(true)
         .copy();
   }
@@ -125,27 +125,27 @@ public final class RingView {
     return health == Gossip.Health.ALIVE && peer.isLost() ? Gossip.Health.SUSPECT : health;
   }
 
-  private List<Integer> vnodes(IntPredicate chosen) {
+  private List<Integer> shards(IntPredicate chosen) {
     List<Integer> all = new ArrayList<>();
-    for (int vnode = 0; vnode < table().rows().size(); vnode++) {
-      if (chosen.test(vnode)) {
-        all.add(vnode);
+    for (int shard = 0; shard < table().rows().size(); shard++) {
+      if (chosen.test(shard)) {
+        all.add(shard);
       }
     }
     return List.copyOf(all);
   }
 
-  /** Returns the virtual nodes for which this node cannot serve requests. */
+  /** Returns the shards for which this node cannot serve requests. */
   public List<Integer> unavailable() {
     // A primary stops serving if it has no quorum and cannot shrink its in-sync replica set.
     boolean canShrink = missingVoterMajority().isEmpty();
-    return vnodes(vnode -> {
-      Peer primary = peers.primaryOf(vnode);
-      Primary own = primary != null && primary.isSelf() ? node.primaries().of(vnode) : null;
+    return shards(shard -> {
+      Peer primary = peers.primaryOf(shard);
+      Primary own = primary != null && primary.isSelf() ? node.primaries().of(shard) : null;
       return primary == null
           || primary.isLost()
           || (primary.isSelf() && (own == null || (!own.serves() && !own.isHandingOver())))
-          || (!primary.isSelf() && !canShrink && lacksQuorum(table().row(vnode)));
+          || (!primary.isSelf() && !canShrink && lacksQuorum(table().row(shard)));
     });
   }
 
@@ -199,13 +199,13 @@ public final class RingView {
             + String.join(" or ", voters));
   }
 
-  /** Returns the virtual nodes with fewer in-sync replicas than the replication factor. */
+  /** Returns the shards with fewer in-sync replicas than the replication factor. */
   public List<Integer> degraded() {
     return deviations().degraded();
   }
 
-  private boolean isDegraded(int vnode) {
-    return table().row(vnode).inSync().stream().filter(member -> peers.of(member) != null).count()
+  private boolean isDegraded(int shard) {
+    return table().row(shard).inSync().stream().filter(member -> peers.of(member) != null).count()
         < (hasAlwaysBeenAlone() ? 1 : table().shape().copies());
   }
 
@@ -214,7 +214,7 @@ public final class RingView {
     return table().nodes().size() == 1 && table().rows().stream().noneMatch(Row::wasEverReplicated);
   }
 
-  /** Returns the virtual nodes whose primary or in-sync replica set differs from the plan. */
+  /** Returns the shards whose primary or in-sync replica set differs from the plan. */
   public List<Integer> moving() {
     return deviations().moving();
   }
@@ -223,14 +223,14 @@ public final class RingView {
     if (deviations.tableVersion() != table().version()) {
       deviations =
           new Deviations(
-              table().version(), vnodes(this::isDegraded), vnodes(vnode -> !isAsPlanned(vnode)));
+              table().version(), shards(this::isDegraded), shards(shard -> !isAsPlanned(shard)));
     }
     return deviations;
   }
 
-  private boolean isAsPlanned(int vnode) {
-    Row row = table().row(vnode);
-    List<String> planned = table().planned(vnode);
+  private boolean isAsPlanned(int shard) {
+    Row row = table().row(shard);
+    List<String> planned = table().planned(shard);
     return !planned.isEmpty()
         && row.primary().node().equals(planned.getFirst())
         && row.inSync().size() == planned.size()
@@ -271,10 +271,10 @@ public final class RingView {
     }
     boolean isPlanned = !self.hasShare() || nextPlan.of(table()).equals(table().plan().value());
     int lacking =
-        vnodes(vnode ->
-                !peers.isInSync(vnode)
-                    && table().planned(vnode).contains(self.name())
-                    && !node.primaries().redundancy().hasNoRoomFor(vnode))
+        shards(shard ->
+                !peers.isInSync(shard)
+                    && table().planned(shard).contains(self.name())
+                    && !node.primaries().redundancy().hasNoRoomFor(shard))
             .size();
     return lacking > 0 || !isPlanned ? "this node is still receiving " + lacking + " shards" : "";
   }
@@ -300,15 +300,15 @@ public final class RingView {
         table.nodes().values().stream()
             .filter(each -> health(each) == Gossip.Health.ALIVE)
             .count());
-    all.put("ring_vnodes", (long) store.vnodes().slots().vnodes());
+    all.put("ring_vnodes", (long) store.shards().slots().shards());
     all.put("ring_copies", (long) table.shape().copies());
     all.put("ring_vnodes_unavailable", (long) unavailable().size());
     all.put("ring_vnodes_degraded", (long) degraded().size());
     all.put("ring_vnodes_moving", (long) moving().size());
     all.put("ring_primary_of", (long) node.primaries().all().size());
-    all.put("ring_in_sets_of", (long) vnodes(peers::isInSync).size());
-    all.put("ring_keys_as_primary", store.vnodes().ownedCount());
-    all.put("ring_keys_held", store.vnodes().count());
+    all.put("ring_in_sets_of", (long) shards(peers::isInSync).size());
+    all.put("ring_keys_as_primary", store.shards().ownedCount());
+    all.put("ring_keys_held", store.shards().count());
     all.put("ring_resyncs_running", node.primaries().resyncing());
     all.put("ring_backlog_bytes", node.replicaStore().backlogBytes());
     all.put(

@@ -63,7 +63,7 @@ class RedisClusterImportIT {
   @ValueSource(ints = {1, 256})
   @Tag("soak")
   void importsThroughAFailoverAndMigratesBackToRedis(int shards) throws IOException {
-    cluster.create("up --no-events --cache-vnodes " + shards);
+    cluster.create("up --no-events --cache-shards " + shards);
     try (OriginalServer source = redis("source");
         Client survivor = new Client(nodes().getLast())) {
       SampleData.fill(source.client);
@@ -97,7 +97,7 @@ class RedisClusterImportIT {
 
   @Test
   void aWriteToAnyNodePreventsResuming() throws IOException {
-    cluster.create("up --no-events --cache-vnodes 256");
+    cluster.create("up --no-events --cache-shards 256");
     String target = "--dir " + cluster.directory;
     String key =
         IntStream.range(0, 100)

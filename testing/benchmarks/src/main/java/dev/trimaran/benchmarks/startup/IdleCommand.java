@@ -71,7 +71,7 @@ public final class IdleCommand extends SuiteCommand {
 
   private void measure(Launcher launcher, Turn turn) throws IOException, InterruptedException {
     try (var cluster = new UpCluster(launcher, turn.newGroup())) {
-      cluster.start("--cache-vnodes", "256"); // The name that earlier releases also accept.
+      cluster.start("--cache-shards", "256");
       TimeUnit.SECONDS.sleep(restSeconds);
       var compilers = new CompilerMeter(cluster.pids());
       var meter = new CpuMeter(cluster::pids);

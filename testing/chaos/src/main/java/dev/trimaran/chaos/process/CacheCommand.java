@@ -37,7 +37,7 @@ final class CacheCommand implements Callable<Integer> {
       description =
           "Number of shards: 1 for an unsharded cluster, or 256 for a sharded"
               + " cluster (default: ${DEFAULT-VALUE}).")
-  private int vnodes;
+  private int shards;
 
   @Option(
       names = "--faults",
@@ -70,7 +70,7 @@ final class CacheCommand implements Callable<Integer> {
   private CachePlan plan() {
     return new CachePlan(
         Program.server(options.launcher).with(flags),
-        vnodes,
+        shards,
         faults,
         options.length(),
         options.every(),

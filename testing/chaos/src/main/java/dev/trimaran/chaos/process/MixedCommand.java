@@ -42,7 +42,7 @@ abstract class MixedCommand implements Callable<Integer> {
       paramLabel = "N",
       defaultValue = "256",
       description = "Number of the cache's shards, 1 or 256 (default: ${DEFAULT-VALUE}).")
-  private int vnodes;
+  private int shards;
 
   @Option(
       names = "--pace",
@@ -94,7 +94,7 @@ abstract class MixedCommand implements Callable<Integer> {
     return new MixedPlan(
         Program.server(options.launcher).with(flags),
         script,
-        vnodes,
+        shards,
         faults,
         options.every(),
         pace,

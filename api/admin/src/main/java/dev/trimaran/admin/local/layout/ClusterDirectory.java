@@ -107,13 +107,13 @@ public class ClusterDirectory extends ClusterFiles {
     members.removeIf(number -> isGone(layout.member(number)));
     Layout current = layout.withRaftNodes(members);
     return Optional.of(
-        properties.containsKey(VNODES) ? current.with(ring(properties, current)) : current);
+        properties.containsKey(SHARDS) ? current.with(ring(properties, current)) : current);
   }
 
   private Layout.Ring ring(Properties properties, Layout layout) {
     List<Integer> added = nodeNumbers(properties, ADDED, layout.nodes() + 1);
     added.removeIf(number -> hasLeft(layout.member(number)));
-    return new Layout.Ring(number(properties, VNODES), number(properties, CLUSTER_PORT), added);
+    return new Layout.Ring(number(properties, SHARDS), number(properties, CLUSTER_PORT), added);
   }
 
   /**
@@ -178,7 +178,7 @@ public class ClusterDirectory extends ClusterFiles {
     properties.setProperty(EVENTS_PORT, Integer.toString(layout.eventsPort()));
     if (layout.hasRing()) {
       Layout.Ring ring = layout.ring();
-      properties.setProperty(VNODES, Integer.toString(ring.vnodes()));
+      properties.setProperty(SHARDS, Integer.toString(ring.shards()));
       properties.setProperty(CLUSTER_PORT, Integer.toString(ring.clusterPort()));
       properties.setProperty(ADDED, joined(ring.added()));
     }

@@ -66,14 +66,14 @@ public record Layout(
   /**
    * The configuration of the cache cluster, which consists of the caches of all nodes.
    *
-   * @param vnodes the number of virtual nodes (shards), 1 or 256
+   * @param shards the number of shards, 1 or 256
    * @param clusterPort the port on which node 1 serves Redis Cluster clients. The next port is the
    *     bus port, which the cache nodes use to communicate with each other. Redis's convention of
    *     adding 10,000 is not used, because the result would collide with the cluster port of a
    *     second local cluster started with {@code --port-base 12379}
    * @param added the node numbers of the cache-only nodes that {@code trimaran ring add} has added
    */
-  public record Ring(int vnodes, int clusterPort, List<Integer> added) {
+  public record Ring(int shards, int clusterPort, List<Integer> added) {
 
     public static final Ring NONE = new Ring(0, 0, List.of());
 
@@ -94,7 +94,7 @@ public record Layout(
       requirePorts(Phrase.CACHE_PORT, cachePort, 0);
     }
     requirePorts(Phrase.PORT_BASE, portBase, PORT_STRIDE * (all - 1) + 1);
-    if (ring.vnodes() != 0) {
+    if (ring.shards() != 0) {
       requirePorts(Phrase.CACHE_PORT, cachePort, PORT_STRIDE * (all - 1));
       requirePorts(Phrase.CACHE_CLUSTER_PORT, ring.clusterPort(), PORT_STRIDE * (all - 1) + 1);
     }
@@ -184,7 +184,7 @@ public record Layout(
   }
 
   public boolean hasRing() {
-    return ring.vnodes() != 0;
+    return ring.shards() != 0;
   }
 
   /** Returns whether the cluster is a single node with a standalone cache. */
@@ -206,7 +206,7 @@ public record Layout(
   }
 
   public Layout withAdded(List<Integer> added) {
-    return with(new Ring(ring.vnodes(), ring.clusterPort(), added));
+    return with(new Ring(ring.shards(), ring.clusterPort(), added));
   }
 
   /** Returns the nodes that founded the cluster, including the nodes that were removed since. */

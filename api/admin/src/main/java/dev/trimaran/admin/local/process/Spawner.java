@@ -135,7 +135,7 @@ public final class Spawner {
       flags.addAll(List.of("--cache-listen", member.cache()));
     }
     if (layout.hasRing()) {
-      flags.addAll(List.of("--cache-vnodes", Integer.toString(layout.ring().vnodes())));
+      flags.addAll(List.of("--cache-vnodes", Integer.toString(layout.ring().shards())));
       flags.addAll(List.of("--cache-cluster-listen", member.cluster()));
       flags.addAll(List.of("--cache-bus-listen", member.bus()));
       flags.addAll(

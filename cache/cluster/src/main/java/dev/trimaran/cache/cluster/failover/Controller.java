@@ -36,7 +36,7 @@ public final class Controller {
   private final Notices notices;
   private final Planner planner = new Planner();
 
-  /** The running failovers by virtual node. Empty unless this node leads. */
+  /** The running failovers by shard. Empty unless this node leads. */
   private final SortedMap<Integer, Failover> failovers = new TreeMap<>();
 
   /** When each bus address last refused a connection. */
@@ -82,7 +82,7 @@ public final class Controller {
   public void tableChanged() {
     failovers
         .values()
-        .removeIf(each -> peers.table().row(each.vnode()).version() != each.row().version());
+        .removeIf(each -> peers.table().row(each.shard()).version() != each.row().version());
     hasNews = true;
   }
 
@@ -100,15 +100,15 @@ public final class Controller {
   /** Starts failovers for the primaries that a replica cannot reach. */
   public void missing(Message.Missing report) {
     for (Message.MissingPrimary each : report.primaries()) {
-      if (leads && each.rowVersion() == peers.table().row(each.vnode()).version()) {
-        start(each.vnode());
+      if (leads && each.rowVersion() == peers.table().row(each.shard()).version()) {
+        start(each.shard());
       }
     }
   }
 
-  private void start(int vnode) {
-    if (!failovers.containsKey(vnode)) {
-      failovers.put(vnode, new Failover(peers, vnode, this::refusesConnections));
+  private void start(int shard) {
+    if (!failovers.containsKey(shard)) {
+      failovers.put(shard, new Failover(peers, shard, this::refusesConnections));
       hasNews = true;
     }
   }
@@ -117,7 +117,7 @@ public final class Controller {
   public void fenced(Peer from, Message.Fenced answer) {
     refusedMs.remove(from.facts().bus());
     for (Message.FencedReplica replica : answer.replicas()) {
-      Failover failover = failovers.get(replica.vnode());
+      Failover failover = failovers.get(replica.shard());
       if (failover == null || failover.row().version() != replica.rowVersion()) {
         continue;
       }
@@ -138,9 +138,9 @@ public final class Controller {
       return;
     }
     List<Row> rows = peers.table().rows();
-    for (int vnode = 0; vnode < rows.size(); vnode++) {
-      if (hasFailedPrimary(rows.get(vnode))) {
-        start(vnode);
+    for (int shard = 0; shard < rows.size(); shard++) {
+      if (hasFailedPrimary(rows.get(shard))) {
+        start(shard);
       }
     }
     hasNews = false;
@@ -184,29 +184,29 @@ public final class Controller {
       if (decision != null) {
         decided
             .computeIfAbsent(decision.outcome(), unused -> new ArrayList<>())
-            .add(failover.vnode());
+            .add(failover.shard());
       }
     }
-    decided.forEach((outcome, vnodes) -> log(outcome, Notices.ranges(vnodes)));
+    decided.forEach((outcome, shards) -> log(outcome, Notices.ranges(shards)));
   }
 
   /** Only the new primary knows whether its files were current, so it warns if they were not. */
-  private void log(Failover.Outcome outcome, String vnodes) {
+  private void log(Failover.Outcome outcome, String shards) {
     switch (outcome) {
       case INTACT -> {}
       case RESTORED ->
           notices.info(
-              "shards " + vnodes + " reopen from a replica of their last in-sync replica set");
+              "shards " + shards + " reopen from a replica of their last in-sync replica set");
       case OUTDATED ->
           notices.warn(
               "too few in-sync replicas of shards "
-                  + vnodes
+                  + shards
                   + " remain; they reopen from the newest remaining replica, so more recent"
                   + " writes may be lost");
       case EMPTY ->
           notices.warn(
               "no replica of shards "
-                  + vnodes
+                  + shards
                   + " remains; their data is lost and they reopen empty");
     }
   }
@@ -223,10 +223,10 @@ public final class Controller {
     for (Failover failover : failovers.values()) {
       Failover.Decision decision = failover.decision();
       if (decision != null) {
-        (decision.abandoned().isEmpty() ? rows : abandoning).put(failover.vnode(), decision.next());
+        (decision.abandoned().isEmpty() ? rows : abandoning).put(failover.shard(), decision.next());
         FailoverRecords.Abandoned entry =
             new FailoverRecords.Abandoned(
-                failover.vnode(), decision.next().epoch(), decision.version());
+                failover.shard(), decision.next().epoch(), decision.version());
         for (String node : decision.abandoned()) {
           abandoned.computeIfAbsent(node, unused -> new ArrayList<>()).add(entry);
         }
@@ -248,7 +248,7 @@ public final class Controller {
         failovers.values().stream()
             .filter(each -> each.needsAnswerFrom(peer))
             .map(each ->
-                new Message.NextEpoch(each.vnode(), each.row().version(), each.row().epoch() + 1))
+                new Message.NextEpoch(each.shard(), each.row().version(), each.row().epoch() + 1))
             .toList();
     if (!epochs.isEmpty()) {
       peer.need();
@@ -262,17 +262,17 @@ public final class Controller {
       return;
     }
     reportedMs = peers.now();
-    Map<Wait, List<Integer>> vnodes = new LinkedHashMap<>();
+    Map<Wait, List<Integer>> shards = new LinkedHashMap<>();
     for (Failover failover : failovers.values()) {
       Wait wait = failover.waiting();
       if (wait != null && failover.hasWaited(REPORT_AFTER_TIMEOUTS)) {
-        vnodes.computeIfAbsent(wait, unused -> new ArrayList<>()).add(failover.vnode());
+        shards.computeIfAbsent(wait, unused -> new ArrayList<>()).add(failover.shard());
       }
     }
-    if (vnodes.isEmpty() && reported.isEmpty()) {
+    if (shards.isEmpty() && reported.isEmpty()) {
       return;
     }
-    reported = vnodes.entrySet().stream().map(e -> e.getKey().describe(e.getValue())).toList();
+    reported = shards.entrySet().stream().map(e -> e.getKey().describe(e.getValue())).toList();
     for (Peer peer : peers.all()) {
       if (peer.facts().release() >= NodeFacts.RELEASE_WITH_FAILOVER_WAITS) {
         peer.send(new Message.FailoverWaits(reported));

@@ -57,11 +57,11 @@ public final class Departures {
         && table.nodes().values().stream().filter(RingNode::hasShare).count() == 1;
   }
 
-  /** Counts the virtual nodes that are planned on the node, or that may still need its data. */
+  /** Counts the shards that are planned on the node, or that may still need its data. */
   private static long remaining(OwnershipTable table, RingNode node) {
     return IntStream.range(0, table.rows().size())
-        .filter(vnode ->
-            table.planned(vnode).contains(node.name()) || node.isNeededBy(table.row(vnode)))
+        .filter(shard ->
+            table.planned(shard).contains(node.name()) || node.isNeededBy(table.row(shard)))
         .count();
   }
 }

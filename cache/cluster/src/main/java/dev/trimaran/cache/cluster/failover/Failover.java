@@ -26,8 +26,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the next primary of one virtual node. A failover ends when the row changes, whether by
- * its own decision or at the request of the old primary.
+ * Chooses the next primary of one shard. A failover ends when the row changes, whether by its own
+ * decision or at the request of the old primary.
  *
  * <pre>{@code
  * FENCING ---- enough in-sync replicas have answered (rules 1-3) ----> DECIDED
@@ -121,7 +121,7 @@ final class Failover {
 
   private final Peers peers;
   private final Predicate<Peer> refusesConnections;
-  private final int vnode;
+  private final int shard;
   private final Row row;
   private final long startedMs;
   private final Map<Member, Answer> answers = new LinkedHashMap<>();
@@ -146,17 +146,17 @@ final class Failover {
   /** Why the last {@link #advance} could not decide. Null in the state {@code DECIDED}. */
   private @Nullable Wait waiting;
 
-  Failover(Peers peers, int vnode, Predicate<Peer> refusesConnections) {
+  Failover(Peers peers, int shard, Predicate<Peer> refusesConnections) {
     this.peers = peers;
-    this.vnode = vnode;
+    this.shard = shard;
     this.refusesConnections = refusesConnections;
-    row = peers.table().row(vnode);
+    row = peers.table().row(shard);
     startedMs = peers.now();
     blockedMs = startedMs;
   }
 
-  int vnode() {
-    return vnode;
+  int shard() {
+    return shard;
   }
 
   /** Returns the row that this failover replaces. */
@@ -265,7 +265,7 @@ final class Failover {
     if (awaitsFounders(table)) { // Rule 9
       return Wait.of(Wait.Reason.FOUNDERS, List.of());
     }
-    boolean hasCandidate = !answered().isEmpty() && !table.planned(vnode).isEmpty();
+    boolean hasCandidate = !answered().isEmpty() && !table.planned(shard).isEmpty();
     return hasCandidate ? null : Wait.of(Wait.Reason.PLACEMENT, List.of());
   }
 
@@ -359,7 +359,7 @@ final class Failover {
   /** Starts a new in-sync replica set with the best complete replica, or else with an empty one. */
   private void recover() {
     List<Member> complete = answered().stream().filter(this::isComplete).toList();
-    String planned = peers.table().planned(vnode).getFirst();
+    String planned = peers.table().planned(shard).getFirst();
     Member best = mostAdvanced(complete.isEmpty() ? answered() : complete, planned);
     Outcome outcome;
     if (row.epoch() == 0) {

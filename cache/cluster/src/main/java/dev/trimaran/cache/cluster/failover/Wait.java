@@ -19,7 +19,7 @@ record Wait(Reason reason, List<String> nodes) {
     BRIEFLY,
     /** Some of the nodes that form a new cluster have not joined. */
     FOUNDERS,
-    /** No node has been assigned the virtual node yet. */
+    /** No node has been assigned the shard yet. */
     PLACEMENT
   }
 
@@ -30,10 +30,10 @@ record Wait(Reason reason, List<String> nodes) {
   /**
    * Describes the wait to an operator. The text has no semicolon, which separates waits in INFO.
    */
-  String describe(List<Integer> vnodes) {
+  String describe(List<Integer> shards) {
     String names = String.join(" and ", nodes);
     return "shards "
-        + Notices.ranges(vnodes)
+        + Notices.ranges(shards)
         + " are waiting for "
         + switch (reason) {
           case ONLY_COPY ->

@@ -68,8 +68,8 @@ public final class Peers {
   private Member self = Member.NOBODY;
 
   /**
-   * The table's rows, indexed by virtual node. Every request looks up a primary, and every tick
-   * examines all virtual nodes, so these are derived once for each table.
+   * The table's rows, indexed by shard. Every request looks up a primary, and every tick examines
+   * all shards, so these are derived once for each table.
    */
   private @Nullable Peer[] primaries = new Peer[0];
 
@@ -193,13 +193,13 @@ public final class Peers {
   }
 
   /** Returns the primary that the table names, or null if that run has ended or is unknown. */
-  public @Nullable Peer primaryOf(int vnode) {
-    return vnode < primaries.length ? primaries[vnode] : null;
+  public @Nullable Peer primaryOf(int shard) {
+    return shard < primaries.length ? primaries[shard] : null;
   }
 
-  /** Returns whether this run is in the in-sync replica set of a virtual node. */
-  public boolean isInSync(int vnode) {
-    return inSync.get(vnode);
+  /** Returns whether this run is in the in-sync replica set of a shard. */
+  public boolean isInSync(int shard) {
+    return inSync.get(shard);
   }
 
   /** Returns the disk state that a member has reported. A run that has ended reports no problem. */
@@ -233,10 +233,10 @@ public final class Peers {
 
   private void indexRows() {
     primaries = new Peer[table.rows().size()];
-    for (int vnode = 0; vnode < primaries.length; vnode++) {
-      Row row = table.row(vnode);
-      primaries[vnode] = of(row.primary());
-      inSync.set(vnode, row.inSync().contains(self));
+    for (int shard = 0; shard < primaries.length; shard++) {
+      Row row = table.row(shard);
+      primaries[shard] = of(row.primary());
+      inSync.set(shard, row.inSync().contains(self));
     }
   }
 

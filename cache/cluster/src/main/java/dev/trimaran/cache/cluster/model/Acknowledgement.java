@@ -11,4 +11,4 @@ package dev.trimaran.cache.cluster.model;
  * @param agrees whether the replica was in the state that the probe expected
  */
 public record Acknowledgement(
-    int vnode, int epoch, int promised, long last, boolean complete, long stamp, boolean agrees) {}
+    int shard, int epoch, int promised, long last, boolean complete, long stamp, boolean agrees) {}

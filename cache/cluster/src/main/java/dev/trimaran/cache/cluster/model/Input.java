@@ -33,7 +33,7 @@ public sealed interface Input {
   /** Time has passed. The shell sends this about every 20 ms. */
   record Tick() implements Input {}
 
-  /** The process is about to exit, so the node should hand over its virtual nodes. */
+  /** The process is about to exit, so the node should hand over its shards. */
   record Stopping() implements Input {}
 
   /** Ends a batch of inputs and client requests. The node sends what the batch has produced. */

@@ -59,10 +59,10 @@ public sealed interface Message {
   /** Asks the controller for a failover, because the sender cannot reach these primaries. */
   record Missing(List<MissingPrimary> primaries) implements Message {}
 
-  /** Identifies a primary by its virtual node and the version of the row that names it. */
-  record MissingPrimary(int vnode, long rowVersion) {}
+  /** Identifies a primary by its shard and the version of the row that names it. */
+  record MissingPrimary(int shard, long rowVersion) {}
 
-  /** Asks a node to reject all earlier epochs of some virtual nodes, and to report its replicas. */
+  /** Asks a node to reject all earlier epochs of some shards, and to report its replicas. */
   record Fence(List<NextEpoch> epochs) implements Message {}
 
   /**
@@ -70,7 +70,7 @@ public sealed interface Message {
    *
    * @param rowVersion the version of the row that the failover replaces
    */
-  record NextEpoch(int vnode, long rowVersion, int epoch) {}
+  record NextEpoch(int shard, long rowVersion, int epoch) {}
 
   /**
    * Answers a {@link Fence}.
@@ -86,13 +86,13 @@ public sealed interface Message {
    * @param complete whether the replica has every entry as of {@code last}
    * @param last the version of the last write that it applied
    */
-  record FencedReplica(int vnode, long rowVersion, boolean complete, long last) {}
+  record FencedReplica(int shard, long rowVersion, boolean complete, long last) {}
 
   /** The controller's report of what failovers are waiting for, in sentences for an operator. */
   record FailoverWaits(List<String> reasons) implements Message {}
 
   /** Tells a primary that the sender stores a replica to which nobody replicates. */
-  record Unused(int vnode) implements Message {}
+  record Unused(int shard) implements Message {}
 
   /** Asks a node for something that it can report even while a script blocks its event loop. */
   record Query(long id, Topic topic, boolean resp3) implements Message {}
@@ -117,16 +117,16 @@ public sealed interface Message {
   /**
    * Asks whether the receiver has enough memory for new replicas. Since release 2.
    *
-   * @param bytesPerVnode the sender's memory limit, divided by the number of its virtual nodes
+   * @param bytesPerShard the sender's memory limit, divided by the number of its shards
    */
-  record ReplicaRequests(long bytesPerVnode, List<ReplicaRequest> requests) implements Message {}
+  record ReplicaRequests(long bytesPerShard, List<ReplicaRequest> requests) implements Message {}
 
   /** A replica that a primary wants to create, with its number of keys and its estimated size. */
-  record ReplicaRequest(int vnode, Purpose purpose, long keys, long bytes) {}
+  record ReplicaRequest(int shard, Purpose purpose, long keys, long bytes) {}
 
   /** Why a primary wants a new replica. The ordinal is sent. */
   enum Purpose {
-    /** The plan assigns the virtual node to the receiver. */
+    /** The plan assigns the shard to the receiver. */
     PLANNED,
     /** The replica stands in for one on a node that is down or out of memory. */
     REPLACEMENT,
@@ -137,8 +137,8 @@ public sealed interface Message {
   /** Answers {@link ReplicaRequests}, or gives replicas back unasked. Since release 2. */
   record ReplicaDecisions(List<ReplicaDecision> decisions) implements Message {}
 
-  /** The sender's decision about its replica of one virtual node. */
-  record ReplicaDecision(int vnode, Verdict verdict) {}
+  /** The sender's decision about its replica of one shard. */
+  record ReplicaDecision(int shard, Verdict verdict) {}
 
   /** Whether a node has room for a replica. The ordinal is sent. */
   enum Verdict {

@@ -51,20 +51,20 @@ public final class MessageCodec {
           writeHeader(FrameKind.MEMORY_REPORT, header, out).number(bytes);
       case Message.Missing missing -> {
         writeHeader(FrameKind.MISSING, header, out);
-        missing.primaries().forEach(each -> out.number(each.vnode()).number(each.rowVersion()));
+        missing.primaries().forEach(each -> out.number(each.shard()).number(each.rowVersion()));
         yield out;
       }
       case Message.Fence fence -> {
         writeHeader(FrameKind.FENCE, header, out);
         for (Message.NextEpoch each : fence.epochs()) {
-          out.number(each.vnode()).number(each.rowVersion()).number(each.epoch());
+          out.number(each.shard()).number(each.rowVersion()).number(each.epoch());
         }
         yield out;
       }
       case Message.Fenced fenced -> {
         writeHeader(FrameKind.FENCED, header, out).flag(fenced.loading());
         for (Message.FencedReplica each : fenced.replicas()) {
-          out.number(each.vnode())
+          out.number(each.shard())
               .number(each.rowVersion())
               .flag(each.complete())
               .fixed(each.last());
@@ -82,17 +82,17 @@ public final class MessageCodec {
         yield out;
       }
       case Message.ReplicaRequests all -> {
-        writeHeader(FrameKind.REPLICA_REQUESTS, header, out).number(all.bytesPerVnode());
+        writeHeader(FrameKind.REPLICA_REQUESTS, header, out).number(all.bytesPerShard());
         all.requests().forEach(each -> write(each, out));
         yield out;
       }
       case Message.ReplicaDecisions all -> {
         writeHeader(FrameKind.REPLICA_DECISIONS, header, out);
-        all.decisions().forEach(each -> out.number(each.vnode()).number(each.verdict().ordinal()));
+        all.decisions().forEach(each -> out.number(each.shard()).number(each.verdict().ordinal()));
         yield out;
       }
       case Message.LimitRaised ignored -> writeHeader(FrameKind.LIMIT_RAISED, header, out);
-      case Message.Unused(int vnode) -> writeHeader(FrameKind.UNUSED, header, out).number(vnode);
+      case Message.Unused(int shard) -> writeHeader(FrameKind.UNUSED, header, out).number(shard);
     };
   }
 
@@ -177,7 +177,7 @@ public final class MessageCodec {
   }
 
   private static void write(Acknowledgement replica, Wire out) {
-    out.number(replica.vnode()).number(replica.epoch()).number(replica.promised());
+    out.number(replica.shard()).number(replica.epoch()).number(replica.promised());
     out.fixed(replica.last()).flag(replica.complete());
     out.number(replica.stamp()).flag(replica.agrees());
   }
@@ -188,7 +188,7 @@ public final class MessageCodec {
   }
 
   private static void write(Message.ReplicaRequest request, Wire out) {
-    out.number(request.vnode()).number(request.purpose().ordinal());
+    out.number(request.shard()).number(request.purpose().ordinal());
     out.number(request.keys()).number(request.bytes());
   }
 

@@ -11,10 +11,10 @@ public interface Notices {
 
   void warn(String text);
 
-  /** Formats virtual node numbers as ranges, such as {@code 0-3,7}. */
-  static String ranges(Collection<Integer> vnodes) {
+  /** Formats shard numbers as ranges, such as {@code 0-3,7}. */
+  static String ranges(Collection<Integer> shards) {
     BitSet all = new BitSet();
-    vnodes.forEach(all::set);
+    shards.forEach(all::set);
     StringJoiner text = new StringJoiner(",");
     for (int from = all.nextSetBit(0); from >= 0; from = all.nextSetBit(all.nextClearBit(from))) {
       int to = all.nextClearBit(from) - 1;

@@ -4,8 +4,8 @@ import dev.trimaran.cache.core.model.CommandException;
 
 /**
  * The kinds of records in the append-only log and the snapshots of a cluster node. Every record
- * starts with the code of its kind and the number of its virtual node. A replica logs a {@link
- * #UNIT} or an {@link #ENTRY} exactly as it arrived from the primary.
+ * starts with the code of its kind and the number of its shard. A replica logs a {@link #UNIT} or
+ * an {@link #ENTRY} exactly as it arrived from the primary.
  */
 public enum RecordKind {
   /** The effects of one request: the previous version, its version, its time, and the effects. */
@@ -18,7 +18,7 @@ public enum RecordKind {
   END(4),
   /** The replica has been deleted. */
   DROP(5),
-  /** The ID of the cluster that the following records belong to, and its virtual node count. */
+  /** The ID of the cluster that the following records belong to, and its shard count. */
   CLUSTER(6);
 
   private static final RecordKind[] ALL = values();
@@ -34,8 +34,8 @@ public enum RecordKind {
   }
 
   /** Writes the start of a record of this kind. */
-  public Wire begin(Wire out, int vnode) {
-    return out.number(code).number(vnode);
+  public Wire begin(Wire out, int shard) {
+    return out.number(code).number(shard);
   }
 
   /**

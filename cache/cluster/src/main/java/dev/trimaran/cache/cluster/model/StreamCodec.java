@@ -29,27 +29,27 @@ public final class StreamCodec {
       case StreamMessage.Probe probe -> {
         out.number(PROBE).number(probe.stamp());
         for (StreamMessage.Expectation each : probe.replicas()) {
-          out.number(each.vnode()).number(each.epoch()).fixed(each.token());
+          out.number(each.shard()).number(each.epoch()).fixed(each.token());
         }
       }
       case StreamMessage.Checksums sums -> {
-        out.number(CHECKSUMS).number(sums.vnode()).fixed(sums.token()).number(sums.ranges().size());
+        out.number(CHECKSUMS).number(sums.shard()).fixed(sums.token()).number(sums.ranges().size());
         sums.ranges().forEach(out::fixed);
       }
       case StreamMessage.Compare compare ->
-          out.number(COMPARE).number(compare.vnode()).fixed(compare.token());
+          out.number(COMPARE).number(compare.shard()).fixed(compare.token());
       case StreamMessage.Begin begin ->
-          out.number(BEGIN).number(begin.vnode()).fixed(begin.token()).fixed(begin.version());
+          out.number(BEGIN).number(begin.shard()).fixed(begin.token()).fixed(begin.version());
       case StreamMessage.Clear clear ->
-          out.number(CLEAR).number(clear.vnode()).number(clear.range());
-      case StreamMessage.End end -> out.number(END).number(end.vnode()).fixed(end.version());
-      case StreamMessage.Drop drop -> out.number(DROP).number(drop.vnode());
+          out.number(CLEAR).number(clear.shard()).number(clear.range());
+      case StreamMessage.End end -> out.number(END).number(end.shard()).fixed(end.version());
+      case StreamMessage.Drop drop -> out.number(DROP).number(drop.shard());
       case StreamMessage.Check check -> {
-        out.number(CHECK).number(check.vnode()).fixed(check.version());
+        out.number(CHECK).number(check.shard()).fixed(check.version());
         out.number(check.range()).fixed(check.checksum());
       }
       case StreamMessage.Verify verify -> {
-        out.number(VERIFY).number(verify.vnode()).fixed(verify.version());
+        out.number(VERIFY).number(verify.shard()).fixed(verify.version());
         out.number(verify.key().database()).bytes(verify.key().bytes()).fixed(verify.keyVersion());
       }
     }
@@ -83,12 +83,12 @@ public final class StreamCodec {
   }
 
   private static StreamMessage checksums(WireReader in) {
-    int vnode = in.small();
+    int shard = in.small();
     long token = in.fixed();
     List<Long> ranges = new ArrayList<>();
     for (int count = in.small(); count > 0; count--) {
       ranges.add(in.fixed());
     }
-    return new StreamMessage.Checksums(vnode, token, ranges);
+    return new StreamMessage.Checksums(shard, token, ranges);
   }
 }

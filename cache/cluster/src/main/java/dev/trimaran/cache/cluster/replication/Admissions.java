@@ -7,7 +7,7 @@ import dev.trimaran.cache.cluster.model.Message.Purpose;
 import dev.trimaran.cache.cluster.model.Message.ReplicaRequest;
 import dev.trimaran.cache.cluster.model.Message.Verdict;
 import dev.trimaran.cache.cluster.table.Member;
-import dev.trimaran.cache.core.store.VNodeStore;
+import dev.trimaran.cache.core.store.ShardStore;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,18 +38,18 @@ final class Admissions {
   }
 
   private final Peers peers;
-  private final VNodeStore store;
+  private final ShardStore store;
   private final ReplicaSizes sizes;
-  private final List<Map<Member, Admission>> byVnode;
+  private final List<Map<Member, Admission>> byShard;
   private final Map<Peer, List<ReplicaRequest>> toSend = new LinkedHashMap<>();
 
-  Admissions(Peers peers, VNodeStore store, ReplicaSizes sizes) {
+  Admissions(Peers peers, ShardStore store, ReplicaSizes sizes) {
     this.peers = peers;
     this.store = store;
     this.sizes = sizes;
-    byVnode =
+    byShard =
         Stream.<Map<Member, Admission>>generate(LinkedHashMap::new)
-            .limit(store.slots().vnodes())
+            .limit(store.slots().shards())
             .toList();
   }
 
@@ -57,26 +57,26 @@ final class Admissions {
     return peer.facts().release() >= FIRST_RELEASE;
   }
 
-  private @Nullable Verdict verdict(int vnode, Member member) {
-    Admission admission = byVnode.get(vnode).get(member);
+  private @Nullable Verdict verdict(int shard, Member member) {
+    Admission admission = byShard.get(shard).get(member);
     return admission == null ? null : admission.verdict;
   }
 
-  boolean hasAccepted(int vnode, Peer peer) {
-    return !isSupportedBy(peer) || verdict(vnode, peer.member()) == Verdict.ACCEPT;
+  boolean hasAccepted(int shard, Peer peer) {
+    return !isSupportedBy(peer) || verdict(shard, peer.member()) == Verdict.ACCEPT;
   }
 
-  boolean hasDeclined(int vnode, Member member) {
-    Verdict verdict = verdict(vnode, member);
+  boolean hasDeclined(int shard, Member member) {
+    Verdict verdict = verdict(shard, member);
     return verdict == Verdict.DECLINE || verdict == Verdict.RELEASE;
   }
 
   /** Records an answer. Returns whether it differs from the previous answer. */
-  boolean decided(int vnode, Member member, Verdict verdict) {
+  boolean decided(int shard, Member member, Verdict verdict) {
     Admission admission =
         verdict == Verdict.RELEASE
-            ? byVnode.get(vnode).computeIfAbsent(member, unused -> new Admission())
-            : byVnode.get(vnode).get(member);
+            ? byShard.get(shard).computeIfAbsent(member, unused -> new Admission())
+            : byShard.get(shard).get(member);
     if (admission == null || admission.verdict == verdict) {
       return false;
     }
@@ -85,21 +85,21 @@ final class Admissions {
   }
 
   /** Returns the members that wait for their replica to be dropped. */
-  List<Member> releasing(int vnode) {
-    if (byVnode.get(vnode).isEmpty()) {
+  List<Member> releasing(int shard) {
+    if (byShard.get(shard).isEmpty()) {
       return List.of();
     }
-    return byVnode.get(vnode).keySet().stream()
-        .filter(member -> verdict(vnode, member) == Verdict.RELEASE)
+    return byShard.get(shard).keySet().stream()
+        .filter(member -> verdict(shard, member) == Verdict.RELEASE)
         .toList();
   }
 
   /**
-   * Queues the requests that are due for one virtual node, and forgets all other answers, except
-   * for releases.
+   * Queues the requests that are due for one shard, and forgets all other answers, except for
+   * releases.
    */
-  void request(int vnode, Map<Member, Purpose> candidates) {
-    Map<Member, Admission> admissions = byVnode.get(vnode);
+  void request(int shard, Map<Member, Purpose> candidates) {
+    Map<Member, Admission> admissions = byShard.get(shard);
     if (admissions.isEmpty() && candidates.isEmpty()) {
       return;
     }
@@ -116,22 +116,22 @@ final class Admissions {
       }
       Admission admission = admissions.computeIfAbsent(member, unused -> new Admission());
       long intervalMs =
-          hasDeclined(vnode, member) && purpose != Purpose.RESCUE
+          hasDeclined(shard, member) && purpose != Purpose.RESCUE
               ? RETRY_TIMEOUTS * peers.rules().timeoutMs()
               : peers.rules().heartbeatMs();
       if (peers.now() - admission.sentMs >= intervalMs) {
         admission.sentMs = peers.now();
-        long bytes = sizes.bytes(vnode, peers.now());
+        long bytes = sizes.bytes(shard, peers.now());
         toSend
             .computeIfAbsent(peer, unused -> new ArrayList<>())
-            .add(new ReplicaRequest(vnode, purpose, store.count(vnode), bytes));
+            .add(new ReplicaRequest(shard, purpose, store.count(shard), bytes));
       }
     });
   }
 
-  /** This node is no longer the primary of a virtual node. */
-  void forget(int vnode) {
-    byVnode.get(vnode).clear();
+  /** This node is no longer the primary of a shard. */
+  void forget(int shard) {
+    byShard.get(shard).clear();
   }
 
   /** Sends the queued requests, in one message to each node. */
@@ -141,9 +141,9 @@ final class Admissions {
     }
     long held =
         peers.table().rows().stream().filter(row -> row.inSync().contains(peers.self())).count();
-    // The shares of equal nodes differ by up to one virtual node.
-    long bytesPerVnode = store.capacityBytes() / Math.min(held + 1, byVnode.size());
-    toSend.forEach((peer, all) -> peer.send(new Message.ReplicaRequests(bytesPerVnode, all)));
+    // The shares of equal nodes differ by up to one shard.
+    long bytesPerShard = store.capacityBytes() / Math.min(held + 1, byShard.size());
+    toSend.forEach((peer, all) -> peer.send(new Message.ReplicaRequests(bytesPerShard, all)));
     toSend.clear();
   }
 }

@@ -2,7 +2,7 @@ package dev.trimaran.cache.cluster.replication;
 
 import dev.trimaran.cache.cluster.model.StreamMessage;
 import dev.trimaran.cache.core.model.Slots;
-import dev.trimaran.cache.core.store.VNodeStore;
+import dev.trimaran.cache.core.store.ShardStore;
 import dev.trimaran.cache.core.store.keyspace.DatabaseKey;
 import dev.trimaran.cache.core.store.packed.View;
 
@@ -19,14 +19,14 @@ final class AntiEntropy {
   /** An idle node ticks less often, and makes up for at most this many intervals at once. */
   private static final int MAX_IDLE_RANGES = 4;
 
-  private final VNodeStore store;
+  private final ShardStore store;
   private final Primaries primaries;
   private long checkedMs;
 
-  /** Counts through all virtual nodes for range 0, then for range 1, and so on. */
+  /** Counts through all shards for range 0, then for range 1, and so on. */
   private int next;
 
-  AntiEntropy(VNodeStore store, Primaries primaries) {
+  AntiEntropy(ShardStore store, Primaries primaries) {
     this.store = store;
     this.primaries = primaries;
   }
@@ -40,15 +40,15 @@ final class AntiEntropy {
   }
 
   private void checkNextRange() {
-    int vnodes = store.slots().vnodes();
-    for (int i = 0; i < vnodes; i++) {
-      int range = next / vnodes;
-      Primary primary = primaries.of(next % vnodes);
+    int shards = store.slots().shards();
+    for (int i = 0; i < shards; i++) {
+      int range = next / shards;
+      Primary primary = primaries.of(next % shards);
       next = (next + 1) % Slots.COUNT;
       if (primary != null && primary.serves() && !primary.replicas().isEmpty()) {
-        if (RangeChecksums.isCheckable(store, primary.vnode(), range)) {
-          long sum = RangeChecksums.ofValues(store, primary.vnode(), range);
-          send(primary, new StreamMessage.Check(primary.vnode(), primary.last(), range, sum));
+        if (RangeChecksums.isCheckable(store, primary.shard(), range)) {
+          long sum = RangeChecksums.ofValues(store, primary.shard(), range);
+          send(primary, new StreamMessage.Check(primary.shard(), primary.last(), range, sum));
         }
         return;
       }
@@ -61,7 +61,7 @@ final class AntiEntropy {
     send(
         primary,
         new StreamMessage.Verify(
-            primary.vnode(), primary.last(), new DatabaseKey(database, key.copy()), version));
+            primary.shard(), primary.last(), new DatabaseKey(database, key.copy()), version));
   }
 
   private static void send(Primary primary, StreamMessage message) {

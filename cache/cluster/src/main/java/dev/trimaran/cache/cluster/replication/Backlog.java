@@ -8,8 +8,8 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latest units of all virtual nodes, in order. Each is kept once, however many replicas are
- * behind. Units are packed into chunks, so that they cause no work for the garbage collector.
+ * The latest units of all shards, in order. Each is kept once, however many replicas are behind.
+ * Units are packed into chunks, so that they cause no work for the garbage collector.
  */
 final class Backlog {
 
@@ -21,15 +21,15 @@ final class Backlog {
   private long maxBytes;
   private final ArrayDeque<Chunk> chunks = new ArrayDeque<>();
 
-  /** For each virtual node, the position before which its units must not be sent. */
+  /** For each shard, the position before which its units must not be sent. */
   private final long[] validFrom;
 
   private long bytes;
   private long nextNumber;
 
-  Backlog(long maxBytes, int vnodes) {
+  Backlog(long maxBytes, int shards) {
     this.maxBytes = maxBytes;
-    validFrom = new long[vnodes];
+    validFrom = new long[shards];
   }
 
   long bytes() {
@@ -82,10 +82,10 @@ final class Backlog {
     return chunks.getLast();
   }
 
-  /** Invalidates the units of a virtual node, because they do not lead to its current entries. */
-  void forget(int vnode) {
+  /** Invalidates the units of a shard, because they do not lead to its current entries. */
+  void forget(int shard) {
     Chunk last = chunks.peekLast();
-    validFrom[vnode] = last == null ? 0 : position(last, last.end()[0]);
+    validFrom[shard] = last == null ? 0 : position(last, last.end()[0]);
   }
 
   private static long position(Chunk chunk, int at) {
@@ -93,10 +93,10 @@ final class Backlog {
   }
 
   /**
-   * Sends the units that follow a version, for several virtual nodes in one pass.
+   * Sends the units that follow a version, for several shards in one pass.
    *
-   * @param reached for each virtual node, the replica's last version, or 0 if it needs nothing;
-   *     updated to the last version sent
+   * @param reached for each shard, the replica's last version, or 0 if it needs nothing; updated to
+   *     the last version sent
    */
   void send(long[] reached, Link to) {
     for (Chunk chunk : chunks) {
@@ -104,11 +104,11 @@ final class Backlog {
         int length = LittleEndian.getInt(chunk.bytes(), at);
         WireReader unit = new WireReader(chunk.bytes(), at + Integer.BYTES, length);
         unit.small();
-        int vnode = unit.small();
-        if (reached[vnode] != 0
-            && reached[vnode] == unit.fixed()
-            && position(chunk, at) >= validFrom[vnode]) {
-          reached[vnode] = unit.fixed();
+        int shard = unit.small();
+        if (reached[shard] != 0
+            && reached[shard] == unit.fixed()
+            && position(chunk, at) >= validFrom[shard]) {
+          reached[shard] = unit.fixed();
           to.send(chunk.bytes(), at + Integer.BYTES, length);
         }
         at += Integer.BYTES + length;

@@ -13,15 +13,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lists the complete replicas in files that were written by another cluster, the <em>source
- * cluster</em>. Virtual nodes are numbered as in the source cluster. The manifest is built from the
+ * cluster</em>. Shards are numbered as in the source cluster. The manifest is built from the
  * records at the start of each snapshot, which every release has written.
  */
 public final class BackupManifest {
 
-  /** The value of {@link #version} for a virtual node without a complete replica. */
+  /** The value of {@link #version} for a shard without a complete replica. */
   public static final long MISSING = 0;
 
-  /** Set in the otherwise unused virtual node field of a CLUSTER record during a restore. */
+  /** Set in the otherwise unused shard field of a CLUSTER record during a restore. */
   static final int RESTORING = 1;
 
   private final long clusterId;
@@ -30,11 +30,11 @@ public final class BackupManifest {
   private final BitSet complete = new BitSet();
 
   /** Creates a manifest without any replicas. */
-  public BackupManifest(long clusterId, int vnodes, long takenMs) {
-    Checks.argument(clusterId != 0 && vnodes > 0, "a backup must identify its cluster");
+  public BackupManifest(long clusterId, int shards, long takenMs) {
+    Checks.argument(clusterId != 0 && shards > 0, "a backup must identify its cluster");
     this.clusterId = clusterId;
     this.takenMs = takenMs;
-    last = new long[vnodes];
+    last = new long[shards];
   }
 
   /**
@@ -48,29 +48,29 @@ public final class BackupManifest {
       @Nullable BackupManifest manifest, WireReader record, long timeMs) {
     WireReader in = reread(record);
     RecordKind kind = RecordKind.read(in);
-    int vnode = in.small();
+    int shard = in.small();
     if (kind == RecordKind.CLUSTER) {
       long id = in.fixed();
-      int vnodes = in.small();
+      int shards = in.small();
       return id == 0 || (manifest != null && manifest.clusterId == id)
           ? manifest
-          : new BackupManifest(id, vnodes, in.hasMore() ? in.fixed() : timeMs);
+          : new BackupManifest(id, shards, in.hasMore() ? in.fixed() : timeMs);
     }
     if (manifest != null) {
-      manifest.track(kind, vnode, in);
+      manifest.track(kind, shard, in);
     }
     return manifest;
   }
 
-  private void track(RecordKind kind, int vnode, WireReader in) {
+  private void track(RecordKind kind, int shard, WireReader in) {
     if (kind == RecordKind.END) {
-      complete.set(vnode);
+      complete.set(shard);
     } else if (kind == RecordKind.BEGIN || kind == RecordKind.DROP) {
-      complete.clear(vnode);
-      last[vnode] = kind == RecordKind.BEGIN ? in.fixed() : 0;
+      complete.clear(shard);
+      last[shard] = kind == RecordKind.BEGIN ? in.fixed() : 0;
     } else if (kind == RecordKind.UNIT) {
       in.fixed();
-      last[vnode] = in.fixed();
+      last[shard] = in.fixed();
     }
   }
 
@@ -78,8 +78,8 @@ public final class BackupManifest {
     return new WireReader(record.array(), record.offset(), record.length());
   }
 
-  /** Returns the virtual node of a snapshot record that holds data, or -1 for any other record. */
-  public static int dataVnode(WireReader record) {
+  /** Returns the shard of a snapshot record that holds data, or -1 for any other record. */
+  public static int dataShard(WireReader record) {
     WireReader in = reread(record);
     RecordKind kind = RecordKind.read(in);
     boolean isHeader =
@@ -106,7 +106,7 @@ public final class BackupManifest {
     return clusterId;
   }
 
-  public int vnodes() {
+  public int shards() {
     return last.length;
   }
 
@@ -119,24 +119,24 @@ public final class BackupManifest {
    * Returns the version of the last write in a complete replica, or {@link #MISSING}. Of two
    * replicas, the one with the higher version is newer, and equal versions mean equal data.
    */
-  public long version(int vnode) {
-    return complete.get(vnode) ? Math.max(last[vnode], ReplicaStore.OWN_DATA) : MISSING;
+  public long version(int shard) {
+    return complete.get(shard) ? Math.max(last[shard], ReplicaStore.OWN_DATA) : MISSING;
   }
 
-  /** Returns {@link #version} for each virtual node. */
+  /** Returns {@link #version} for each shard. */
   public List<Long> versions() {
-    return IntStream.range(0, vnodes()).mapToObj(this::version).toList();
+    return IntStream.range(0, shards()).mapToObj(this::version).toList();
   }
 
-  /** Returns the virtual nodes without a complete replica. */
+  /** Returns the shards without a complete replica. */
   public List<Integer> missing() {
-    return IntStream.range(0, vnodes()).filter(vnode -> !complete.get(vnode)).boxed().toList();
+    return IntStream.range(0, shards()).filter(shard -> !complete.get(shard)).boxed().toList();
   }
 
   /** Adds a complete replica. */
-  public void add(int vnode, long version) {
-    complete.set(vnode);
-    last[vnode] = version;
+  public void add(int shard, long version) {
+    complete.set(shard);
+    last[shard] = version;
   }
 
   /** Writes the records from which {@link #after} rebuilds this manifest. */
@@ -146,13 +146,13 @@ public final class BackupManifest {
         out.number(RecordKind.CLUSTER.code())
             .number(0)
             .fixed(clusterId)
-            .number(vnodes())
+            .number(shards())
             .fixed(takenMs));
     complete.stream()
-        .forEach(vnode -> {
+        .forEach(shard -> {
           records.accept(
-              out.clear().number(RecordKind.BEGIN.code()).number(vnode).fixed(last[vnode]));
-          records.accept(out.clear().number(RecordKind.END.code()).number(vnode));
+              out.clear().number(RecordKind.BEGIN.code()).number(shard).fixed(last[shard]));
+          records.accept(out.clear().number(RecordKind.END.code()).number(shard));
         });
   }
 }

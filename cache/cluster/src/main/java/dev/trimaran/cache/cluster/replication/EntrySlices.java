@@ -25,17 +25,17 @@ final class EntrySlices {
 
   private final EntryRequests requests = new EntryRequests();
   private final Link link;
-  private final int vnode;
+  private final int shard;
   private final RingRules rules;
 
-  EntrySlices(Link link, int vnode, RingRules rules) {
+  EntrySlices(Link link, int shard, RingRules rules) {
     this.link = link;
-    this.vnode = vnode;
+    this.shard = shard;
     this.rules = rules;
   }
 
   private Wire begin(long version) {
-    return link.begin(RecordKind.ENTRY.code()).number(vnode).fixed(version);
+    return link.begin(RecordKind.ENTRY.code()).number(shard).fixed(version);
   }
 
   void sendAbsent(DatabaseKey key) {

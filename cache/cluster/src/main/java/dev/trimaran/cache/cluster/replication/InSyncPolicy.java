@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the next step from a virtual node's current in-sync replica set toward the members that
- * {@link ReplicaPlacement} wants. The first rule that applies wins.
+ * Chooses the next step from a shard's current in-sync replica set toward the members that {@link
+ * ReplicaPlacement} wants. The first rule that applies wins.
  *
  * <ol>
  *   <li>Remove members that have failed, lag behind or need their memory back. Writes would
@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  *
  * <p>Rules 3 and 5 wait while a member is <i>warming up</i>: it has just joined, and this node is
- * still resyncing other virtual nodes to it. Requests that depended on that member would queue
- * behind the resyncs, in a JVM that has not compiled its code yet. A step never waits if it
- * restores redundancy, or if this node is stopping, leaving or unable to write.
+ * still resyncing other shards to it. Requests that depended on that member would queue behind the
+ * resyncs, in a JVM that has not compiled its code yet. A step never waits if it restores
+ * redundancy, or if this node is stopping, leaving or unable to write.
  */
 final class InSyncPolicy {
 
@@ -90,7 +90,7 @@ final class InSyncPolicy {
       return null;
     }
     boolean isComplete =
-        wanted.size() >= peers.table().planned(primary.vnode()).size()
+        wanted.size() >= peers.table().planned(primary.shard()).size()
             && !ReplicaSaves.isAnyUnsaved(peers, wanted);
     List<Member> needed =
         set.stream()
@@ -166,7 +166,7 @@ final class InSyncPolicy {
         || replica.state() == ReplicaProgress.State.BEHIND
         || isLagging(replica)
         || (replica.peer().disk() == DiskState.FULL && !wanted.isEmpty())
-        || (admissions.hasDeclined(primary.vnode(), member) && !wanted.contains(member));
+        || (admissions.hasDeclined(primary.shard(), member) && !wanted.contains(member));
   }
 
   /** The time during which this node itself was paused does not count against a replica. */

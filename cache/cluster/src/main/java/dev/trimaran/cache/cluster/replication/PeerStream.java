@@ -13,13 +13,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Sends probes and resyncs to one peer, for all virtual nodes of which this node is the primary and
- * the peer has a replica. All resyncs to the peer share one batch, which bounds the sender's
- * memory.
+ * Sends probes and resyncs to one peer, for all shards of which this node is the primary and the
+ * peer has a replica. All resyncs to the peer share one batch, which bounds the sender's memory.
  */
 final class PeerStream {
 
-  /** The number of virtual nodes that may be compared or resynced at the same time. */
+  /** The number of shards that may be compared or resynced at the same time. */
   private static final int MAX_RESYNCS = 8;
 
   /** The limits on the size of a batch, in bytes. */
@@ -34,7 +33,7 @@ final class PeerStream {
 
   final Map<Primary, ReplicaProgress> replicas = new LinkedHashMap<>();
 
-  /** The virtual nodes that the next flush probes. */
+  /** The shards that the next flush probes. */
   final Set<Primary> toProbe = new LinkedHashSet<>();
 
   /** Memory reports count only from this stamp on, and from this time on. */
@@ -95,7 +94,7 @@ final class PeerStream {
         if (replica != null) {
           expected.add(
               new StreamMessage.Expectation(
-                  primary.vnode(), primary.epoch(), replica.expected(primary.last())));
+                  primary.shard(), primary.epoch(), replica.expected(primary.last())));
         }
       }
       peer.stream().send(new StreamMessage.Probe(stamps.next(nowMs), expected));
@@ -152,7 +151,7 @@ final class PeerStream {
   private long advance(Primary primary, ReplicaProgress replica, Resync resync, long bytes) {
     long left = resync.advance(bytes);
     if (resync.isComplete()) {
-      peer.stream().send(new StreamMessage.End(primary.vnode(), primary.last()));
+      peer.stream().send(new StreamMessage.End(primary.shard(), primary.last()));
       replica.become(ReplicaProgress.State.STREAMING, stamps.last());
       toProbe.add(primary);
       replicaStore.counts.resyncs++;
@@ -175,7 +174,7 @@ final class PeerStream {
       if (primary.mayResync(peer.member()) && !primary.isClosed() && !pastReserve && left-- > 0) {
         long token = -stamps.next(0);
         replica.startComparing(token, stamps.last());
-        peer.stream().send(new StreamMessage.Compare(primary.vnode(), token));
+        peer.stream().send(new StreamMessage.Compare(primary.shard(), token));
       }
     }
     return any;

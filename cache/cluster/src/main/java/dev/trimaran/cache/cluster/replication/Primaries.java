@@ -22,7 +22,7 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The virtual nodes whose primary is this node. This class starts and ends a {@link Primary} as the
+ * The shards whose primary is this node. This class starts and ends a {@link Primary} as the
  * ownership table changes, and passes all other inputs on:
  *
  * <ul>
@@ -39,7 +39,7 @@ public final class Primaries {
    *
    * @param table proposes a command to the ownership table; the command may be lost
    * @param isDead tests whether gossip considers the incarnation with this run ID dead
-   * @param onLoss called when this node stops serving a virtual node
+   * @param onLoss called when this node stops serving a shard
    */
   public record Context(
       Consumer<TableCommand> table, IntPredicate isDead, Runnable onLoss, Notices notices) {}
@@ -48,7 +48,7 @@ public final class Primaries {
   private final ReplicaStore replicaStore;
   private final Notices notices;
   private final Stamps stamps = new Stamps();
-  private final @Nullable Primary[] byVnode;
+  private final @Nullable Primary[] byShard;
   private final Units units;
   private final ReplicaStreams streams;
   private final Redundancy redundancy;
@@ -68,7 +68,7 @@ public final class Primaries {
     this.peers = peers;
     this.replicaStore = replicaStore;
     notices = context.notices();
-    byVnode = new Primary[replicaStore.all().size()];
+    byShard = new Primary[replicaStore.all().size()];
     units = new Units(peers, replicaStore, this::of, snapshots);
     streams = new ReplicaStreams(peers, replicaStore, stamps, this);
     redundancy = new Redundancy(peers, replicaStore, context.isDead(), notices);
@@ -84,13 +84,13 @@ public final class Primaries {
     return redundancy;
   }
 
-  /** Returns null if another node is the primary of the virtual node. */
-  public @Nullable Primary of(int vnode) {
-    return byVnode[vnode];
+  /** Returns null if another node is the primary of the shard. */
+  public @Nullable Primary of(int shard) {
+    return byShard[shard];
   }
 
   public List<Primary> all() {
-    return Arrays.stream(byVnode).filter(Objects::nonNull).toList();
+    return Arrays.stream(byShard).filter(Objects::nonNull).toList();
   }
 
   /** Returns the number of replicas that this node is resyncing or is about to resync. */
@@ -106,12 +106,12 @@ public final class Primaries {
     List<Integer> started = new ArrayList<>();
     List<Integer> incomplete = new ArrayList<>();
     for (Replica replica : replicaStore.all()) {
-      Row row = peers.table().row(replica.vnode());
-      Primary primary = byVnode[replica.vnode()];
+      Row row = peers.table().row(replica.shard());
+      Primary primary = byShard[replica.shard()];
       if (!row.primary().equals(peers.self()) || replica.epoch() > row.epoch()) {
-        replaced(replica.vnode());
+        replaced(replica.shard());
       } else if (primary == null || primary.epoch() != row.epoch()) {
-        (replica.isComplete() || row.epoch() == 1 ? started : incomplete).add(replica.vnode());
+        (replica.isComplete() || row.epoch() == 1 ? started : incomplete).add(replica.shard());
         beginEpoch(
             primary == null
                 ? new Primary(peers, stamps, replicaStore.storage, replica, row)
@@ -120,8 +120,8 @@ public final class Primaries {
       } else if (primary.row().version() != row.version()) {
         primary.rowChanged(row);
       }
-      if (peers.rules().has(ClusterBug.REPLICA_REMOVES) && byVnode[replica.vnode()] == null) {
-        replicaStore.store.setOwned(replica.vnode(), true);
+      if (peers.rules().has(ClusterBug.REPLICA_REMOVES) && byShard[replica.shard()] == null) {
+        replicaStore.store.setOwned(replica.shard(), true);
       }
     }
     replicaStore.counts.takeovers += started.size() + incomplete.size();
@@ -138,18 +138,18 @@ public final class Primaries {
 
   private void beginEpoch(Primary primary, Row row) {
     Replica replica = primary.localReplica();
-    byVnode[replica.vnode()] = primary;
+    byShard[replica.shard()] = primary;
     streams.removeAll(primary);
     primary.beginEpoch(row);
     replica.becomePrimary();
     if (!replica.isComplete() && row.inSync().size() == 1) {
-      replicaStore.drop(replica); // No complete replica remains, so the virtual node opens empty.
+      replicaStore.drop(replica); // No complete replica remains, so the shard opens empty.
       replicaStore.end(replica);
     }
     if (replica.promised() > row.epoch() || !replica.isComplete()) {
       reconfiguration.close(primary, Primary.State.FENCED);
     } else {
-      replicaStore.store.setOwned(replica.vnode(), true);
+      replicaStore.store.setOwned(replica.shard(), true);
       replica.promise(row.epoch());
       units.barrier(primary);
     }
@@ -157,21 +157,21 @@ public final class Primaries {
   }
 
   /** Ends this node's role, because another node is the primary or is about to be. */
-  void replaced(int vnode) {
-    Primary primary = byVnode[vnode];
+  void replaced(int shard) {
+    Primary primary = byShard[shard];
     if (primary == null) {
       return;
     }
-    byVnode[vnode] = null;
+    byShard[shard] = null;
     toReconsider.remove(primary);
     streams.removeAll(primary);
-    redundancy.forget(vnode);
+    redundancy.forget(shard);
     if (primary.last() > primary.committed() && primary.committed() >= primary.barrier()) {
       long uncommitted = primary.last() - primary.committed();
       replicaStore.counts.unsureUnits += uncommitted;
       notices.warn(
           "shard "
-              + vnode
+              + shard
               + " has a new primary; "
               + uncommitted
               + " writes on this node had not reached a quorum and may be lost");
@@ -180,8 +180,8 @@ public final class Primaries {
   }
 
   /** Closes the epoch if this node or one of its replicas has promised a later epoch. */
-  void fenced(int vnode) {
-    Primary primary = byVnode[vnode];
+  void fenced(int shard) {
+    Primary primary = byShard[shard];
     if (primary != null
         && primary.localReplica().promised() > primary.epoch()
         && !primary.isClosed()) {
@@ -209,16 +209,16 @@ public final class Primaries {
 
   /** Starts the resync of a replica that has sent its checksums. */
   void compared(Peer from, StreamMessage.Checksums message) {
-    int vnode = message.vnode();
-    Primary primary = byVnode[vnode];
+    int shard = message.shard();
+    Primary primary = byShard[shard];
     if (primary != null) {
       streams.compared(from, primary, message);
     }
   }
 
   /** Handles a peer's offer to drop a stale replica. */
-  public void offered(Peer from, int vnode) {
-    Primary primary = byVnode[vnode];
+  public void offered(Peer from, int shard) {
+    Primary primary = byShard[shard];
     if (primary != null) {
       reconfiguration.offered(primary, from);
     }
@@ -227,9 +227,9 @@ public final class Primaries {
   /** Records for which replicas a peer has memory. */
   public void decided(Peer from, Message.ReplicaDecisions message) {
     for (Message.ReplicaDecision each : message.decisions()) {
-      Primary primary = byVnode[each.vnode()];
+      Primary primary = byShard[each.shard()];
       if (primary != null
-          && redundancy.admissions().decided(each.vnode(), from.member(), each.verdict())) {
+          && redundancy.admissions().decided(each.shard(), from.member(), each.verdict())) {
         reconsider(primary);
       }
     }
@@ -273,7 +273,7 @@ public final class Primaries {
     if (peers.now() >= nextHeartbeatMs()) {
       heartbeatMs = peers.now();
       streams.probeAll();
-      for (Primary primary : byVnode) {
+      for (Primary primary : byShard) {
         if (primary != null && primary.replicas().isEmpty()) {
           primary.updateQuorum(); // No acknowledgement renews this lease.
         }
@@ -290,7 +290,7 @@ public final class Primaries {
    * Returns whether every primary serves with healthy replicas, and no replica waits to be dropped.
    */
   public boolean isSettled() {
-    for (Primary primary : byVnode) {
+    for (Primary primary : byShard) {
       if (primary != null && !primary.isSettled()) {
         return false;
       }

@@ -14,8 +14,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This node's role as the primary of one virtual node: whether it may serve requests, and which
- * writes have reached which replicas.
+ * This node's role as the primary of one shard: whether it may serve requests, and which writes
+ * have reached which replicas.
  *
  * <pre>{@code
  *             barrier on a quorum           successor chosen                it has every write
@@ -127,8 +127,8 @@ public final class Primary {
     this.row = row;
   }
 
-  public int vnode() {
-    return localReplica.vnode();
+  public int shard() {
+    return localReplica.shard();
   }
 
   public Storage storage() {

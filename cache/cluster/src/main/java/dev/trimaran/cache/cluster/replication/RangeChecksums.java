@@ -3,13 +3,13 @@ package dev.trimaran.cache.cluster.replication;
 import dev.trimaran.cache.cluster.model.StreamMessage;
 import dev.trimaran.cache.core.commands.digest.Digest;
 import dev.trimaran.cache.core.model.ValueType;
-import dev.trimaran.cache.core.store.VNodeStore;
+import dev.trimaran.cache.core.store.ShardStore;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import java.util.Arrays;
 
 /**
- * The checksums of a virtual node's hash ranges. An instance computes them for a resync, a few
- * ranges at a time, while the replica accepts no writes. The checksum of an empty range is 0.
+ * The checksums of a shard's hash ranges. An instance computes them for a resync, a few ranges at a
+ * time, while the replica accepts no writes. The checksum of an empty range is 0.
  */
 final class RangeChecksums {
 
@@ -24,17 +24,17 @@ final class RangeChecksums {
   /** Anti-entropy skips a range if it would have to read more than this in one turn of the loop. */
   private static final long MAX_CHECKED_BYTES = 16 << 20;
 
-  private final VNodeStore store;
-  private final int vnode;
+  private final ShardStore store;
+  private final int shard;
   private final long token;
   private final long[] checksums;
   private int next;
 
-  RangeChecksums(VNodeStore store, int vnode, long token, boolean reportsEmpty) {
+  RangeChecksums(ShardStore store, int shard, long token, boolean reportsEmpty) {
     this.store = store;
-    this.vnode = vnode;
+    this.shard = shard;
     this.token = token;
-    checksums = new long[reportsEmpty || store.count(vnode) == 0 ? 0 : store.ranges()];
+    checksums = new long[reportsEmpty || store.count(shard) == 0 ? 0 : store.ranges()];
   }
 
   /** Returns the token of the {@link StreamMessage.Compare} that asked for the checksums. */
@@ -48,17 +48,17 @@ final class RangeChecksums {
 
   /** Computes the checksums of about {@code entries} entries. Returns the unused part. */
   long advance(long entries) {
-    long perRange = 1 + store.count(vnode) / store.ranges();
+    long perRange = 1 + store.count(shard) / store.ranges();
     long left = entries;
     for (; left > 0 && !isComplete(); left -= perRange) {
-      checksums[next] = ofVersions(store, vnode, next);
+      checksums[next] = ofVersions(store, shard, next);
       next++;
     }
     return left;
   }
 
   StreamMessage.Checksums toMessage() {
-    return new StreamMessage.Checksums(vnode, token, Arrays.stream(checksums).boxed().toList());
+    return new StreamMessage.Checksums(shard, token, Arrays.stream(checksums).boxed().toList());
   }
 
   /** Returns the checksums of all ranges in a message. */
@@ -67,27 +67,27 @@ final class RangeChecksums {
   }
 
   /** Returns the checksum of the databases, keys and versions in a range. */
-  static long ofVersions(VNodeStore store, int vnode, int range) {
+  static long ofVersions(ShardStore store, int shard, int range) {
     long[] sum = {0};
-    store.walk(vnode, range, (keys, handle) -> sum[0] += ofVersion(store, keys, handle));
+    store.walk(shard, range, (keys, handle) -> sum[0] += ofVersion(store, keys, handle));
     return sum[0];
   }
 
   /** Returns whether {@link #ofValues} takes a bounded time for a range. */
-  static boolean isCheckable(VNodeStore store, int vnode, int range) {
+  static boolean isCheckable(ShardStore store, int shard, int range) {
     long[] bytes = {0};
     store.walk(
-        vnode,
+        shard,
         range,
         (keys, handle) -> bytes[0] += isDigested(keys, handle) ? keys.bytes(handle) : 0);
     return bytes[0] <= MAX_CHECKED_BYTES;
   }
 
   /** Returns a checksum that also covers the expiry times and values in a range. */
-  static long ofValues(VNodeStore store, int vnode, int range) {
+  static long ofValues(ShardStore store, int shard, int range) {
     long[] sum = {0};
     store.walk(
-        vnode,
+        shard,
         range,
         (keys, handle) -> {
           long metadata = mix(ofVersion(store, keys, handle) + keys.expiryTime(handle));
@@ -96,7 +96,7 @@ final class RangeChecksums {
     return sum[0];
   }
 
-  private static long ofVersion(VNodeStore store, Keyspace keys, long handle) {
+  private static long ofVersion(ShardStore store, Keyspace keys, long handle) {
     return mix(mix(store.hash(keys, handle) + keys.number()) + keys.version(handle));
   }
 

@@ -21,15 +21,15 @@ import org.jspecify.annotations.Nullable;
  * table.
  *
  * <ol>
- *   <li>A virtual node has at most one proposal at a time, which is repeated until the row changes.
- *       A proposal that seems lost may still be committed, so it cannot be withdrawn.
+ *   <li>A shard has at most one proposal at a time, which is repeated until the row changes. A
+ *       proposal that seems lost may still be committed, so it cannot be withdrawn.
  *   <li>A new in-sync replica set is proposed only when a quorum of that set has the barrier and
  *       every acknowledged write. A failover in the new set would otherwise lose writes.
  *   <li>A handover is proposed only when the successor has every write, and the epoch is closed at
  *       that moment. No write is lost, and two primaries never serve at once.
  *   <li>A fenced primary proposes itself for the next epoch, so that an abandoned failover does not
- *       block the virtual node. This is safe while the row still names it, because it then has
- *       every acknowledged write. It does the same before the positions of its epoch run out.
+ *       block the shard. This is safe while the row still names it, because it then has every
+ *       acknowledged write. It does the same before the positions of its epoch run out.
  *   <li>A replica is dropped only when it is outside the in-sync replica set and this primary is
  *       serving. It might otherwise be the only replica of some write. It also stays while it may
  *       be the only saved replica; see {@link ReplicaSaves}.
@@ -89,7 +89,7 @@ final class Reconfiguration {
       }
       if (peers.rules().has(ClusterBug.HANDOVER_RESUMES) && hasHandoverTimedOut(primary)) {
         primary.resume();
-        replicaStore.store.setOwned(primary.vnode(), true);
+        replicaStore.store.setOwned(primary.shard(), true);
       }
       primary.updateQuorum();
       return;
@@ -113,10 +113,10 @@ final class Reconfiguration {
     }
   }
 
-  /** Ends the epoch, after which the store must not expire or evict the virtual node's keys. */
+  /** Ends the epoch, after which the store must not expire or evict the shard's keys. */
   void close(Primary primary, Primary.State closed) {
     primary.close(closed);
-    replicaStore.store.setOwned(primary.vnode(), false);
+    replicaStore.store.setOwned(primary.shard(), false);
     context.onLoss().run();
   }
 
@@ -144,29 +144,29 @@ final class Reconfiguration {
         if (peer != null
             && !peer.isSelf()
             && primary.replica(member) == null
-            && (inSync.contains(member) || admissions.hasAccepted(primary.vnode(), peer))) {
+            && (inSync.contains(member) || admissions.hasAccepted(primary.shard(), peer))) {
           streams.add(primary, peer);
         }
       }
     }
-    for (Member member : admissions.releasing(primary.vnode())) {
+    for (Member member : admissions.releasing(primary.shard())) {
       Peer peer = peers.of(member);
       // The peer needs the memory, so one saved replica is enough.
       if (peer != null
           && mayDrop(primary, peer)
           && !inSync.stream().allMatch(each -> Mark.UNSAVED.isOn(peers.table(), each))) {
         streams.drop(primary, peer);
-        admissions.decided(primary.vnode(), member, Message.Verdict.DECLINE);
+        admissions.decided(primary.shard(), member, Message.Verdict.DECLINE);
       }
     }
   }
 
-  /** Drops a stale replica once the virtual node is fully replicated without it. */
+  /** Drops a stale replica once the shard is fully replicated without it. */
   void offered(Primary primary, Peer from) {
     List<Member> inSync = primary.row().inSync();
     if (mayDrop(primary, from)
         && !ReplicaSaves.isAnyUnsaved(peers, inSync)
-        && inSync.size() >= peers.table().planned(primary.vnode()).size()
+        && inSync.size() >= peers.table().planned(primary.shard()).size()
         && inSync.containsAll(redundancy.wanted(primary))) {
       streams.drop(primary, from);
     }
@@ -205,6 +205,6 @@ final class Reconfiguration {
 
   private void propose(Primary primary, Row row) {
     primary.proposed(row);
-    toPropose.put(primary.vnode(), row);
+    toPropose.put(primary.shard(), row);
   }
 }

@@ -5,7 +5,7 @@ import dev.trimaran.cache.cluster.link.Peers;
 import dev.trimaran.cache.cluster.model.Message;
 import dev.trimaran.cache.cluster.model.Notices;
 import dev.trimaran.cache.cluster.table.Member;
-import dev.trimaran.cache.core.store.VNodeStore;
+import dev.trimaran.cache.core.store.ShardStore;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,14 +29,14 @@ public final class Redundancy {
   private static final int LOG_INTERVAL_TIMEOUTS = 5;
 
   private final Peers peers;
-  private final VNodeStore store;
+  private final ShardStore store;
   private final Notices notices;
   private final ReplicaSizes sizes;
   private final Admissions admissions;
   private final ReplicaPlacement placement;
   private final ReplicaBudget budget;
 
-  /** Why each virtual node whose primary is this node lacks a planned replica. */
+  /** Why each shard whose primary is this node lacks a planned replica. */
   private final SortedMap<Integer, ReplicaPlacement.Choice> shortfalls = new TreeMap<>();
 
   private String logged = "";
@@ -60,24 +60,24 @@ public final class Redundancy {
   }
 
   /**
-   * Describes why virtual nodes whose primary is this node lack a planned replica, for example
-   * "shards 0-3: waiting for n3 to restart". Returns an empty string if none does.
+   * Describes why shards whose primary is this node lack a planned replica, for example "shards
+   * 0-3: waiting for n3 to restart". Returns an empty string if none does.
    */
   public String underReplicationReasons() {
     Map<String, List<Integer>> byReason = new LinkedHashMap<>();
-    shortfalls.forEach((vnode, choice) ->
-        byReason.computeIfAbsent(choice.shortfall(), unused -> new ArrayList<>()).add(vnode));
+    shortfalls.forEach((shard, choice) ->
+        byReason.computeIfAbsent(choice.shortfall(), unused -> new ArrayList<>()).add(shard));
     return byReason.entrySet().stream()
         .map(each -> "shards " + Notices.ranges(each.getValue()) + ": " + each.getKey())
         .collect(Collectors.joining("; "));
   }
 
-  /** Returns whether this node has declined a replica of the virtual node for lack of memory. */
-  public boolean hasNoRoomFor(int vnode) {
-    return budget.hasNoRoomFor(vnode);
+  /** Returns whether this node has declined a replica of the shard for lack of memory. */
+  public boolean hasNoRoomFor(int shard) {
+    return budget.hasNoRoomFor(shard);
   }
 
-  /** Measures how much of this node's memory each virtual node occupies, in bytes. */
+  /** Measures how much of this node's memory each shard occupies, in bytes. */
   public long[] measureShards() {
     return sizes.measure();
   }
@@ -96,19 +96,19 @@ public final class Redundancy {
   /** Returns the members that should be in sync, and asks the new ones for memory. */
   List<Member> wanted(Primary primary) {
     ReplicaPlacement.Choice choice = placement.choose(primary);
-    admissions.request(primary.vnode(), choice.candidates());
+    admissions.request(primary.shard(), choice.candidates());
     if (choice.shortfall().isEmpty()) {
-      shortfalls.remove(primary.vnode());
+      shortfalls.remove(primary.shard());
     } else {
-      shortfalls.put(primary.vnode(), choice);
+      shortfalls.put(primary.shard(), choice);
     }
     return choice.wanted();
   }
 
-  /** This node is no longer the primary of a virtual node. */
-  void forget(int vnode) {
-    admissions.forget(vnode);
-    shortfalls.remove(vnode);
+  /** This node is no longer the primary of a shard. */
+  void forget(int shard) {
+    admissions.forget(shard);
+    shortfalls.remove(shard);
   }
 
   void tableChanged() {

@@ -6,7 +6,7 @@ import dev.trimaran.cache.cluster.model.Acknowledgement;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of this node's replica of one virtual node. The primary has a replica too.
+ * The state of this node's replica of one shard. The primary has a replica too.
  *
  * <pre>{@code
  *              Compare               Begin               End
@@ -34,7 +34,7 @@ public final class Replica {
     COMPLETE
   }
 
-  private final int vnode;
+  private final int shard;
   private State state = State.INCOMPLETE;
 
   /** The version of the last unit, or 0 if there is none. */
@@ -60,12 +60,12 @@ public final class Replica {
   /** While resyncing, the version at which the resync started: {@code resyncStart <= last}. */
   private long resyncStart;
 
-  Replica(int vnode) {
-    this.vnode = vnode;
+  Replica(int shard) {
+    this.shard = shard;
   }
 
-  public int vnode() {
-    return vnode;
+  public int shard() {
+    return shard;
   }
 
   public long last() {
@@ -132,7 +132,7 @@ public final class Replica {
   }
 
   Acknowledgement acknowledgement() {
-    return new Acknowledgement(vnode, epoch, promised, last, isComplete(), stamp, agrees);
+    return new Acknowledgement(shard, epoch, promised, last, isComplete(), stamp, agrees);
   }
 
   // Versions and resyncs.

@@ -10,7 +10,7 @@ import dev.trimaran.cache.cluster.model.Message.Verdict;
 import dev.trimaran.cache.cluster.model.Notices;
 import dev.trimaran.cache.cluster.table.ClusterBug;
 import dev.trimaran.cache.cluster.table.Row;
-import dev.trimaran.cache.core.store.VNodeStore;
+import dev.trimaran.cache.core.store.ShardStore;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -35,13 +35,13 @@ import java.util.stream.IntStream;
  *   <li>A replica is accepted if the memory usage, including all replicas that are still arriving,
  *       stays below 90% of the limit. Otherwise it would displace keys.
  *   <li>A planned replica, or the replica of an unsharded cluster, is also accepted if this node
- *       has as much memory per virtual node as the primary. A cache normally runs at its limit, and
- *       a restarted node could otherwise never regain its share. This does not apply to a planned
+ *       has as much memory per shard as the primary. A cache normally runs at its limit, and a
+ *       restarted node could otherwise never regain its share. This does not apply to a planned
  *       replica that a higher replication factor has added to the share of a sharded cluster.
  *   <li>A planned replica is also accepted if it adds almost nothing to what this node holds.
  *       Otherwise a full node could not rejoin an in-sync replica set after a short pause.
  *   <li>The last in-sync replica of a stopping node is always accepted. Evicting some keys costs
- *       less than losing a whole virtual node.
+ *       less than losing a whole shard.
  *   <li>Above 95% of the limit, optional and stale replicas are released until the usage is back at
  *       90%. Until they are gone they do not count toward the limit, so they never cause an
  *       eviction or an OOM error.
@@ -80,9 +80,9 @@ final class ReplicaBudget {
     RELEASING
   }
 
-  /** The decision about one virtual node. */
+  /** The decision about one shard. */
   private static final class Entry {
-    private final int vnode;
+    private final int shard;
     private Status status = Status.NONE;
     private long keys;
     private long bytes;
@@ -93,14 +93,14 @@ final class ReplicaBudget {
     /** Whether a higher replication factor planned this replica, and it has not been in sync. */
     private boolean isAdded;
 
-    Entry(int vnode) {
-      this.vnode = vnode;
+    Entry(int shard) {
+      this.shard = shard;
     }
   }
 
   private final Peers peers;
   private final ReplicaStore replicaStore;
-  private final VNodeStore store;
+  private final ShardStore store;
   private final ReplicaSizes sizes;
   private final Notices notices;
   private final List<Entry> entries;
@@ -116,11 +116,11 @@ final class ReplicaBudget {
     this.sizes = sizes;
     this.notices = notices;
     store = replicaStore.store;
-    entries = IntStream.range(0, store.slots().vnodes()).mapToObj(Entry::new).toList();
+    entries = IntStream.range(0, store.slots().shards()).mapToObj(Entry::new).toList();
   }
 
-  boolean hasNoRoomFor(int vnode) {
-    Status status = entries.get(vnode).status;
+  boolean hasNoRoomFor(int shard) {
+    Status status = entries.get(shard).status;
     return status == Status.DECLINED || status == Status.RELEASING;
   }
 
@@ -139,17 +139,17 @@ final class ReplicaBudget {
     long planned = entries.stream().filter(this::isPlanned).count();
     boolean hasEqualShare =
         (double) store.capacityBytes() / Math.max(1, planned)
-            >= SAME_LIMIT * message.bytesPerVnode();
+            >= SAME_LIMIT * message.bytesPerShard();
     List<ReplicaDecision> decisions = new ArrayList<>();
     for (ReplicaRequest request : message.requests()) {
-      Entry entry = entries.get(request.vnode());
+      Entry entry = entries.get(request.shard());
       arriving -= reservedBytes(entry);
       entry.keys = request.keys();
       entry.bytes = request.bytes();
       entry.requestedMs = peers.now();
       entry.status = decide(entry, request.purpose(), arriving, hasEqualShare);
       arriving += reservedBytes(entry);
-      decisions.add(new ReplicaDecision(entry.vnode, verdict(entry.status)));
+      decisions.add(new ReplicaDecision(entry.shard, verdict(entry.status)));
     }
     from.send(new Message.ReplicaDecisions(decisions));
   }
@@ -196,7 +196,7 @@ final class ReplicaBudget {
   }
 
   private long missingBytes(Entry entry) {
-    long missingKeys = Math.max(0, entry.keys - store.count(entry.vnode));
+    long missingKeys = Math.max(0, entry.keys - store.count(entry.shard));
     return missingKeys == 0 ? 0 : (long) ((double) entry.bytes * missingKeys / entry.keys);
   }
 
@@ -274,7 +274,7 @@ final class ReplicaBudget {
           case NONE -> !isInSync(entry) && !isPlanned(entry);
           case REQUIRED -> false;
         };
-    Peer primary = isDispensable ? peers.primaryOf(entry.vnode) : null;
+    Peer primary = isDispensable ? peers.primaryOf(entry.shard) : null;
     return primary != null && !primary.isSelf() && Admissions.isSupportedBy(primary);
   }
 
@@ -295,7 +295,7 @@ final class ReplicaBudget {
         entry.declinedUntilMs = peers.now() + (backoff << entry.releases);
         entry.releases = Math.min(entry.releases + 1, MAX_BACKOFF_DOUBLINGS);
         if (isInSync(entry)) { // Dropping any other replica does not reduce redundancy.
-          released.add(entry.vnode);
+          released.add(entry.shard);
         }
       }
       any |= entry.status != Status.RELEASING;
@@ -314,33 +314,33 @@ final class ReplicaBudget {
   private void sendReleases(List<Entry> droppable) {
     Map<Peer, List<ReplicaDecision>> byPrimary = new LinkedHashMap<>();
     for (Entry entry : droppable) {
-      Peer primary = peers.primaryOf(entry.vnode);
+      Peer primary = peers.primaryOf(entry.shard);
       if (entry.status == Status.RELEASING && primary != null) {
         byPrimary
             .computeIfAbsent(primary, unused -> new ArrayList<>())
-            .add(new ReplicaDecision(entry.vnode, Verdict.RELEASE));
+            .add(new ReplicaDecision(entry.shard, Verdict.RELEASE));
       }
     }
     byPrimary.forEach((primary, all) -> primary.send(new Message.ReplicaDecisions(all)));
   }
 
   private long heldBytes(Entry entry) {
-    return sizes.bytes(entry.vnode, peers.now());
+    return sizes.bytes(entry.shard, peers.now());
   }
 
   private boolean holds(Entry entry) {
-    return replicaStore.of(entry.vnode).last() != 0;
+    return replicaStore.of(entry.shard).last() != 0;
   }
 
   private Row row(Entry entry) {
-    return peers.table().row(entry.vnode);
+    return peers.table().row(entry.shard);
   }
 
   private boolean isInSync(Entry entry) {
-    return peers.isInSync(entry.vnode);
+    return peers.isInSync(entry.shard);
   }
 
   private boolean isPlanned(Entry entry) {
-    return peers.table().planned(entry.vnode).contains(peers.self().node());
+    return peers.table().planned(entry.shard).contains(peers.self().node());
   }
 }

@@ -8,7 +8,7 @@ import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.model.WireReader;
 import dev.trimaran.cache.cluster.table.ClusterIds;
 import dev.trimaran.cache.core.model.Arguments;
-import dev.trimaran.cache.core.store.VNodeStore;
+import dev.trimaran.cache.core.store.ShardStore;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li><em>Standalone data</em> was written by a standalone cache or by Redis. It is complete for
- *       every virtual node.
- *   <li>A <em>backup</em> was written by another cluster. A {@link BackupManifest} lists the
- *       virtual nodes for which it is complete.
+ *       every shard.
+ *   <li>A <em>backup</em> was written by another cluster. A {@link BackupManifest} lists the shards
+ *       for which it is complete.
  * </ul>
  *
  * <p>Such entries all get the version {@link ReplicaStore#OWN_DATA}, which precedes the first
@@ -58,17 +58,17 @@ public final class ReplicaLoader {
       // Any other request loads a function library, and the table has the current libraries.
       Wire effects = record.clear().request(database, request);
       replicaStore.effects(
-          new WireReader(effects.array(), 0, effects.length()), VNodeStore.OWNED, OWN_DATA, timeMs);
+          new WireReader(effects.array(), 0, effects.length()), ShardStore.OWNED, OWN_DATA, timeMs);
     }
   }
 
   private void replay(long clusterId, long timeMs, WireReader stored) {
     WireReader in = BackupManifest.reread(stored);
     RecordKind kind = RecordKind.read(in);
-    int vnode = in.small();
+    int shard = in.small();
     if (kind == RecordKind.CLUSTER) {
       long id = in.fixed();
-      boolean isRestoring = vnode == BackupManifest.RESTORING;
+      boolean isRestoring = shard == BackupManifest.RESTORING;
       readsOwnRecords = ClusterIds.matches(clusterId, id) || (isRestoring && id == 0);
       if (readsOwnRecords) {
         beginOwnRecords(in.small(), isRestoring);
@@ -78,15 +78,15 @@ public final class ReplicaLoader {
     } else if (readsOwnRecords) {
       replicaStore.apply(stored);
     } else {
-      replayForeign(kind, vnode, in);
+      replayForeign(kind, shard, in);
       backup = BackupManifest.after(backup, stored, timeMs);
     }
   }
 
-  private void beginOwnRecords(int vnodes, boolean isRestoring) {
+  private void beginOwnRecords(int shards, boolean isRestoring) {
     Checks.argument(
-        vnodes == replicaStore.all().size(),
-        "the directory has " + vnodes + " shards: start with --cache-shards " + vnodes);
+        shards == replicaStore.all().size(),
+        "the directory has " + shards + " shards: start with --cache-shards " + shards);
     if (!isRestoring) {
       backup = null;
       adoptOwnData();
@@ -97,32 +97,32 @@ public final class ReplicaLoader {
     // If standalone data precedes the record, the other cluster was formed from that data.
     boolean wasStandalone = hasOwnData();
     BackupManifest next = BackupManifest.after(backup, clusterRecord, timeMs);
-    for (int vnode = 0; next != null && wasStandalone && vnode < next.vnodes(); vnode++) {
-      next.add(vnode, OWN_DATA);
+    for (int shard = 0; next != null && wasStandalone && shard < next.shards(); shard++) {
+      next.add(shard, OWN_DATA);
     }
     backup = next;
   }
 
-  private void replayForeign(RecordKind kind, int vnode, WireReader in) {
+  private void replayForeign(RecordKind kind, int shard, WireReader in) {
     if (kind == RecordKind.ENTRY) {
       in.fixed();
-      replicaStore.effects(in, VNodeStore.OWNED, OWN_DATA, 0);
+      replicaStore.effects(in, ShardStore.OWNED, OWN_DATA, 0);
     } else if (kind == RecordKind.UNIT) {
-      requireSameVnodes();
+      requireSameShards();
       in.fixed();
       in.fixed();
-      replicaStore.effects(in, vnode, OWN_DATA, in.number());
+      replicaStore.effects(in, shard, OWN_DATA, in.number());
     } else if (kind == RecordKind.DROP) {
-      requireSameVnodes();
-      replicaStore.store.clear(vnode);
+      requireSameShards();
+      replicaStore.store.clear(shard);
     }
   }
 
-  private void requireSameVnodes() {
-    if (backup != null && backup.vnodes() != replicaStore.all().size()) {
+  private void requireSameShards() {
+    if (backup != null && backup.shards() != replicaStore.all().size()) {
       throw new IllegalArgumentException(
           "the append-only log was written by a cluster with "
-              + backup.vnodes()
+              + backup.shards()
               + " shards; restore from a snapshot of that cluster instead");
     }
   }
@@ -134,7 +134,7 @@ public final class ReplicaLoader {
         && replicaStore.all().stream().allMatch(replica -> replica.last() == 0);
   }
 
-  /** Turns standalone data, if there is any, into a complete replica of every virtual node. */
+  /** Turns standalone data, if there is any, into a complete replica of every shard. */
   public void adoptOwnData() {
     if (hasOwnData()) {
       for (Replica replica : replicaStore.all()) {
@@ -150,7 +150,7 @@ public final class ReplicaLoader {
   }
 
   /**
-   * Turns the chosen virtual nodes of the backup into complete replicas, and deletes the rest.
+   * Turns the chosen shards of the backup into complete replicas, and deletes the rest.
    *
    * <p>An outdated replica must be deleted rather than resynced. Its entries have the same version
    * as the chosen ones, so the checksums of a resync would not reveal outdated values. Until the
@@ -163,10 +163,10 @@ public final class ReplicaLoader {
     Wire mark = restoringRecord();
     replicaStore.storage.append(mark.array(), 0, mark.length());
     for (Replica replica : replicaStore.all()) {
-      if (isChosen.test(replica.vnode())) {
+      if (isChosen.test(replica.shard())) {
         replicaStore.begin(replica, OWN_DATA);
         replicaStore.end(replica);
-      } else if (replicaStore.store.count(replica.vnode()) > 0) {
+      } else if (replicaStore.store.count(replica.shard()) > 0) {
         replicaStore.drop(replica);
       }
     }

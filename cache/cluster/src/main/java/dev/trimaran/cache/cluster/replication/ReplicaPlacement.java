@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Chooses the nodes that should hold a virtual node right now. The plan in the ownership table says
- * where replicas belong in the long run; this class adapts it to nodes that are down or full.
+ * Chooses the nodes that should hold a shard right now. The plan in the ownership table says where
+ * replicas belong in the long run; this class adapts it to nodes that are down or full.
  *
  * <ol>
  *   <li>The planned nodes come first, if they are up and have not declined for lack of memory.
@@ -107,7 +107,7 @@ final class ReplicaPlacement {
 
     Draft(Primary primary) {
       this.primary = primary;
-      planned = peers.table().planned(primary.vnode());
+      planned = peers.table().planned(primary.shard());
     }
 
     /** Rules 1 to 5. */
@@ -185,7 +185,7 @@ final class ReplicaPlacement {
         unwritable.add(member);
         return;
       }
-      (admissions.hasDeclined(primary.vnode(), member) ? declined : wanted).add(member);
+      (admissions.hasDeclined(primary.shard(), member) ? declined : wanted).add(member);
       if (!primary.row().inSync().contains(member)) {
         candidates.put(member, purpose);
       }
@@ -199,7 +199,7 @@ final class ReplicaPlacement {
         && !peers.rules().has(ClusterBug.NO_RESTART_GRACE);
   }
 
-  /** Returns all members, those in unused zones first, in an order specific to the virtual node. */
+  /** Returns all members, those in unused zones first, in an order specific to the shard. */
   private Stream<Member> replacements(Primary primary, List<Member> chosen) {
     Set<String> zones = new HashSet<>();
     chosen.forEach(member -> zones.add(requireNonNull(peers.of(member)).facts().zone()));
@@ -209,7 +209,7 @@ final class ReplicaPlacement {
             Comparator.comparing((Peer peer) -> primary.replica(peer.member()) == null)
                 .thenComparing(peer -> zones.contains(peer.facts().zone()))
                 .thenComparingLong(peer ->
-                    RangeChecksums.mix(31L * primary.vnode() + peer.member().node().hashCode()))
+                    RangeChecksums.mix(31L * primary.shard() + peer.member().node().hashCode()))
                 .thenComparingInt(Peer::run))
         .map(Peer::member);
   }

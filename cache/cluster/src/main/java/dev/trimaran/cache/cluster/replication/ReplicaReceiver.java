@@ -13,7 +13,7 @@ import dev.trimaran.cache.cluster.model.StreamMessage;
 import dev.trimaran.cache.cluster.model.WireReader;
 import dev.trimaran.cache.cluster.table.ClusterBug;
 import dev.trimaran.cache.core.model.CommandException;
-import dev.trimaran.cache.core.store.VNodeStore;
+import dev.trimaran.cache.core.store.ShardStore;
 import dev.trimaran.cache.core.store.packed.View;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -51,7 +51,7 @@ public final class ReplicaReceiver implements Link.Listener {
   private final ReplicaStore replicas;
   private final Primaries primaries;
   private final Notices notices;
-  private final VNodeStore store;
+  private final ShardStore store;
   private final ReplicaReports reports;
   private final ReplicaSaves saves;
   private final ResyncLog resyncLog;
@@ -113,7 +113,7 @@ public final class ReplicaReceiver implements Link.Listener {
         if (!(control instanceof StreamMessage.Check)) {
           peers.markBusy();
         }
-        Replica replica = replicas.of(control.vnode());
+        Replica replica = replicas.of(control.shard());
         if (follows(replica, from)) {
           handle(replica, control, from.hasPublicSeedUnlikeThisNode());
           reports.acknowledge(from, replica);
@@ -154,17 +154,17 @@ public final class ReplicaReceiver implements Link.Listener {
   }
 
   private void probed(Peer from, long stamp, StreamMessage.Expectation expected) {
-    Replica replica = replicas.of(expected.vnode());
+    Replica replica = replicas.of(expected.shard());
     dropping.remove(replica);
     int epoch = expected.epoch();
     if (epoch < replica.epoch() || !keepsPromise(replica, epoch)) {
       Acknowledgement rejection =
-          new Acknowledgement(replica.vnode(), epoch, replica.promised(), 0, false, 0, false);
+          new Acknowledgement(replica.shard(), epoch, replica.promised(), 0, false, 0, false);
       from.send(new Message.Acknowledgements(0, false, List.of(rejection), DiskState.WRITABLE));
       return;
     }
     if (replica.primary() != from || replica.epoch() != epoch) {
-      primaries.replaced(replica.vnode());
+      primaries.replaced(replica.shard());
       replica.follow(from, epoch);
     }
     replica.probed(stamp, expected.token(), peers.now());
@@ -189,7 +189,7 @@ public final class ReplicaReceiver implements Link.Listener {
         replicas.counts.failedEffects++;
         notices.warn(
             "dropping the local replica of shard "
-                + replica.vnode()
+                + replica.shard()
                 + " for a resync, because a replicated write failed: "
                 + failure.text());
         replicas.drop(replica);
@@ -213,7 +213,7 @@ public final class ReplicaReceiver implements Link.Listener {
         replica.interrupt();
         if (prepareResync(replica)) {
           replica.startComparing(
-              new RangeChecksums(store, replica.vnode(), compare.token(), hasOtherRanges));
+              new RangeChecksums(store, replica.shard(), compare.token(), hasOtherRanges));
           comparing.add(replica);
         }
       }
@@ -265,7 +265,7 @@ public final class ReplicaReceiver implements Link.Listener {
   private void check(Replica replica, StreamMessage.Check check) {
     if (replica.isComplete() && check.version() == replica.last()) {
       replicas.counts.rangesChecked++;
-      if (check.checksum() != RangeChecksums.ofValues(store, replica.vnode(), check.range())) {
+      if (check.checksum() != RangeChecksums.ofValues(store, replica.shard(), check.range())) {
         replicas.counts.differences++;
         repair(replica, check.range());
       }
@@ -286,7 +286,7 @@ public final class ReplicaReceiver implements Link.Listener {
   private void repair(Replica replica, int range) {
     notices.warn(
         "the replica of shard "
-            + replica.vnode()
+            + replica.shard()
             + " differs from the primary at the same version and will be resynced");
     replicas.begin(replica, replica.last());
     replicas.remove(replica, range, unused -> true);
@@ -310,13 +310,13 @@ public final class ReplicaReceiver implements Link.Listener {
   public void fenced(Peer controller, Message.Fence fence) {
     List<Message.FencedReplica> states = new ArrayList<>();
     for (Message.NextEpoch next : fence.epochs()) {
-      Replica replica = replicas.of(next.vnode());
+      Replica replica = replicas.of(next.shard());
       dropping.remove(replica);
       replica.promise(next.epoch());
-      primaries.fenced(replica.vnode());
+      primaries.fenced(replica.shard());
       states.add(
           new Message.FencedReplica(
-              replica.vnode(), next.rowVersion(), replica.isComplete(), replica.last()));
+              replica.shard(), next.rowVersion(), replica.isComplete(), replica.last()));
     }
     controller.send(new Message.Fenced(loading, states));
   }

@@ -8,7 +8,7 @@ import dev.trimaran.cache.cluster.model.DiskState;
 import dev.trimaran.cache.cluster.model.Message;
 import dev.trimaran.cache.cluster.table.Row;
 import dev.trimaran.cache.core.model.Slots;
-import dev.trimaran.cache.core.store.VNodeStore;
+import dev.trimaran.cache.core.store.ShardStore;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
@@ -29,7 +29,7 @@ final class ReplicaReports {
 
   private final Peers peers;
   private final ReplicaStore replicas;
-  private final VNodeStore store;
+  private final ShardStore store;
   private final ReplicaSaves saves;
   private final Map<Peer, BitSet> toAcknowledge = new LinkedHashMap<>();
   private long reportedMissingMs;
@@ -47,7 +47,7 @@ final class ReplicaReports {
   void acknowledge(Peer primary, Replica replica) {
     toAcknowledge
         .computeIfAbsent(primary, unused -> new BitSet(Slots.SHARDED))
-        .set(replica.vnode());
+        .set(replica.shard());
   }
 
   /**
@@ -60,11 +60,11 @@ final class ReplicaReports {
     }
     long excess = store.excessBytes();
     long keys = excess == 0 ? 1 : Math.max(1, store.count());
-    toAcknowledge.forEach((primary, vnodes) -> {
+    toAcknowledge.forEach((primary, shards) -> {
       long share = excess == 0 ? 0 : (long) Math.ceil((double) excess * keysOf(primary) / keys);
-      List<Acknowledgement> progress = new ArrayList<>(vnodes.cardinality());
-      for (int vnode = vnodes.nextSetBit(0); vnode >= 0; vnode = vnodes.nextSetBit(vnode + 1)) {
-        Replica replica = replicas.of(vnode);
+      List<Acknowledgement> progress = new ArrayList<>(shards.cardinality());
+      for (int shard = shards.nextSetBit(0); shard >= 0; shard = shards.nextSetBit(shard + 1)) {
+        Replica replica = replicas.of(shard);
         if (replica.primary() == primary) {
           progress.add(saves.acknowledgement(replica));
         }
@@ -83,7 +83,7 @@ final class ReplicaReports {
   private long keysOf(Peer primary) {
     return replicas.all().stream()
         .filter(replica -> replica.primary() == primary)
-        .mapToLong(replica -> store.count(replica.vnode()))
+        .mapToLong(replica -> store.count(replica.shard()))
         .sum();
   }
 
@@ -110,12 +110,12 @@ final class ReplicaReports {
   /** Asks for a failover where the primary is unreachable, or is this node and is incomplete. */
   private void reportMissing(List<Row> rows) {
     List<Message.MissingPrimary> missing = new ArrayList<>();
-    for (int vnode = 0; vnode < rows.size(); vnode++) {
-      Peer primary = peers.isInSync(vnode) ? peers.primaryOf(vnode) : null;
+    for (int shard = 0; shard < rows.size(); shard++) {
+      Peer primary = peers.isInSync(shard) ? peers.primaryOf(shard) : null;
       if (primary != null) {
         primary.need();
-        if (primary.isSelf() ? !replicas.of(vnode).isComplete() : primary.isLost()) {
-          missing.add(new Message.MissingPrimary(vnode, rows.get(vnode).version()));
+        if (primary.isSelf() ? !replicas.of(shard).isComplete() : primary.isLost()) {
+          missing.add(new Message.MissingPrimary(shard, rows.get(shard).version()));
         }
       }
     }
@@ -133,14 +133,14 @@ final class ReplicaReports {
   private void offerUnused() {
     int left = MAX_OFFERS;
     for (Replica replica : replicas.all()) {
-      Peer primary = peers.primaryOf(replica.vnode());
+      Peer primary = peers.primaryOf(replica.shard());
       boolean isUnused =
           replica.last() != 0
-              && !peers.isInSync(replica.vnode())
+              && !peers.isInSync(replica.shard())
               && peers.now() - replica.probedMs() > peers.rules().requestTimeoutMs()
-              && !ReplicaSaves.isAnyUnsaved(peers, peers.table().row(replica.vnode()).inSync());
+              && !ReplicaSaves.isAnyUnsaved(peers, peers.table().row(replica.shard()).inSync());
       if (isUnused && primary != null && !primary.isLost() && left-- > 0) {
-        primary.send(new Message.Unused(replica.vnode()));
+        primary.send(new Message.Unused(replica.shard()));
       }
     }
   }

@@ -102,14 +102,14 @@ public final class ReplicaSaves {
 
   /** A primary has asked for the position of a replica, in order to bring it up to date. */
   void catchingUp(Replica replica) {
-    if (!peers.isInSync(replica.vnode())) {
+    if (!peers.isInSync(replica.shard())) {
       arriving.computeIfAbsent(replica, unused -> new Progress());
     }
   }
 
   /** Applies rules 3 and 4, and returns whether a resync may start. */
   boolean prepareResync(Replica replica) {
-    if (!isMove(replica.vnode())) {
+    if (!isMove(replica.shard())) {
       replicas.storage.cancelSave();
       return true;
     }
@@ -136,7 +136,7 @@ public final class ReplicaSaves {
     }
     advance(replica, progress);
     return new Acknowledgement(
-        ack.vnode(),
+        ack.shard(),
         ack.epoch(),
         ack.promised(),
         ack.last(),
@@ -149,7 +149,7 @@ public final class ReplicaSaves {
     // Each epoch starts with a barrier, which takes one position. A new cluster has nothing else.
     boolean isUnwritten =
         Version.position(replica.last()) <= Version.epoch(replica.last())
-            && replicas.store.count(replica.vnode()) == 0;
+            && replicas.store.count(replica.shard()) == 0;
     progress.state = isUnwritten ? State.SAVED : State.WITHHELD;
     progress.isSaved = replicas.storage.saveBarrier();
     progress.caughtUpMs = peers.now();
@@ -158,23 +158,23 @@ public final class ReplicaSaves {
   private void advance(Replica replica, Progress progress) {
     if (progress.awaitsSave() && progress.isSaved.getAsBoolean()) {
       progress.state = State.SAVED;
-    } else if (progress.state == State.WITHHELD && !isMove(replica.vnode())) {
+    } else if (progress.state == State.WITHHELD && !isMove(replica.shard())) {
       hasNewUnsaved |= !hasUnsaved();
       progress.state = State.MARKING;
       progress.markProposedMs = peers.now();
     }
     if (progress.state == State.MARKING
         && (Mark.UNSAVED.isOn(peers.table(), peers.self())
-            || peers.isInSync(replica.vnode())
+            || peers.isInSync(replica.shard())
             || peers.now() - progress.markProposedMs >= peers.rules().timeoutMs())) {
       progress.state = State.UNSAVED;
     }
   }
 
   /** Returns whether a shard has enough healthy in-sync replicas without this node. */
-  private boolean isMove(int vnode) {
-    long healthy = peers.table().row(vnode).inSync().stream().filter(this::isHealthy).count();
-    return !peers.isInSync(vnode) && healthy >= peers.table().planned(vnode).size();
+  private boolean isMove(int shard) {
+    long healthy = peers.table().row(shard).inSync().stream().filter(this::isHealthy).count();
+    return !peers.isInSync(shard) && healthy >= peers.table().planned(shard).size();
   }
 
   private boolean isHealthy(Member member) {
@@ -200,7 +200,7 @@ public final class ReplicaSaves {
   }
 
   private boolean hasEnded(Replica replica, Progress progress) {
-    if (!peers.isInSync(replica.vnode())) {
+    if (!peers.isInSync(replica.shard())) {
       return isAbandoned(replica);
     }
     return progress.state == State.SAVED

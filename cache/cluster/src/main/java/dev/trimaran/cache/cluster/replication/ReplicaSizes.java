@@ -1,17 +1,17 @@
 package dev.trimaran.cache.cluster.replication;
 
-import dev.trimaran.cache.core.store.VNodeStore;
+import dev.trimaran.cache.core.store.ShardStore;
 import java.util.Arrays;
 import java.util.LongSummaryStatistics;
 
 /**
- * Estimates how much memory each virtual node occupies on this node. The store does not count bytes
- * per virtual node, because that would slow down every write. This class multiplies the number of
- * keys by the average size of a sample, which is the whole virtual node if that is small.
+ * Estimates how much memory each shard occupies on this node. The store does not count bytes per
+ * shard, because that would slow down every write. This class multiplies the number of keys by the
+ * average size of a sample, which is the whole shard if that is small.
  *
- * <p>Callers ask for all virtual nodes at once, and clients wait meanwhile. Only a few full samples
- * are therefore taken in each interval. The other virtual nodes keep their previous sample, or get
- * a small one.
+ * <p>Callers ask for all shards at once, and clients wait meanwhile. Only a few full samples are
+ * therefore taken in each interval. The other shards keep their previous sample, or get a small
+ * one.
  */
 final class ReplicaSizes {
 
@@ -29,19 +29,19 @@ final class ReplicaSizes {
 
   private record Sample(long takenMs, long keys, double averageBytes) {}
 
-  private final VNodeStore store;
+  private final ShardStore store;
   private final Sample[] samples;
   private long interval;
   private long keysInInterval;
 
-  ReplicaSizes(VNodeStore store) {
+  ReplicaSizes(ShardStore store) {
     this.store = store;
-    samples = new Sample[store.slots().vnodes()];
+    samples = new Sample[store.slots().shards()];
     Arrays.fill(samples, new Sample(0, 0, 0));
   }
 
-  long bytes(int vnode, long nowMs) {
-    long keys = store.count(vnode);
+  long bytes(int shard, long nowMs) {
+    long keys = store.count(shard);
     if (keys == 0) {
       return 0;
     }
@@ -52,37 +52,37 @@ final class ReplicaSizes {
       interval = nowMs / INTERVAL_MS;
       keysInInterval = 0;
     }
-    boolean hasDoubled = keys > 2 * samples[vnode].keys();
-    boolean isOld = nowMs - samples[vnode].takenMs() > MAX_SAMPLE_AGE_MS;
+    boolean hasDoubled = keys > 2 * samples[shard].keys();
+    boolean isOld = nowMs - samples[shard].takenMs() > MAX_SAMPLE_AGE_MS;
     if ((hasDoubled || isOld) && keysInInterval < MAX_KEYS_PER_INTERVAL) {
       keysInInterval += Math.min(keys, SAMPLE_KEYS);
-      samples[vnode] = new Sample(nowMs, keys, averageBytes(vnode, SAMPLE_KEYS));
+      samples[shard] = new Sample(nowMs, keys, averageBytes(shard, SAMPLE_KEYS));
     } else if (hasDoubled) {
       long outdatedMs = nowMs - MAX_SAMPLE_AGE_MS;
-      samples[vnode] = new Sample(outdatedMs, keys, averageBytes(vnode, SMALL_SAMPLE_KEYS));
+      samples[shard] = new Sample(outdatedMs, keys, averageBytes(shard, SMALL_SAMPLE_KEYS));
     }
-    return (long) (keys * samples[vnode].averageBytes());
+    return (long) (keys * samples[shard].averageBytes());
   }
 
   /**
-   * Divides this node's memory usage among its virtual nodes, by new and larger samples. This takes
-   * too long for anything but an operator's request.
+   * Divides this node's memory usage among its shards, by new and larger samples. This takes too
+   * long for anything but an operator's request.
    */
   long[] measure() {
     double fraction = Math.min(1, MEASURED_KEYS / Math.max(1, store.count()));
     double[] sampled = new double[samples.length];
-    for (int vnode = 0; vnode < sampled.length; vnode++) {
-      long keys = store.count(vnode);
-      sampled[vnode] = keys * averageBytes(vnode, (int) Math.max(SAMPLE_KEYS, fraction * keys));
+    for (int shard = 0; shard < sampled.length; shard++) {
+      long keys = store.count(shard);
+      sampled[shard] = keys * averageBytes(shard, (int) Math.max(SAMPLE_KEYS, fraction * keys));
     }
     double scale = store.usedBytes() / Math.max(1, Arrays.stream(sampled).sum());
     return Arrays.stream(sampled).mapToLong(bytes -> (long) (scale * bytes)).toArray();
   }
 
-  private double averageBytes(int vnode, int minKeys) {
+  private double averageBytes(int shard, int minKeys) {
     LongSummaryStatistics sizes = new LongSummaryStatistics();
     for (int range = 0; range < store.ranges() && sizes.getCount() < minKeys; range++) {
-      store.walk(vnode, range, (keys, handle) -> sizes.accept(keys.bytes(handle)));
+      store.walk(shard, range, (keys, handle) -> sizes.accept(keys.bytes(handle)));
     }
     return sizes.getAverage();
   }

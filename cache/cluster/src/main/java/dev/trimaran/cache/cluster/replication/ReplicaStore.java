@@ -10,15 +10,15 @@ import dev.trimaran.cache.core.commands.dump.EntryRequests;
 import dev.trimaran.cache.core.engine.RoutedEngine;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandException;
-import dev.trimaran.cache.core.store.VNodeStore;
+import dev.trimaran.cache.core.store.ShardStore;
 import dev.trimaran.cache.core.store.keyspace.DatabaseKey;
 import java.util.List;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 
 /**
- * This node's replicas of all virtual nodes, and the records that change them. A record is applied
- * in the same way whether it comes from a primary or from the disk.
+ * This node's replicas of all shards, and the records that change them. A record is applied in the
+ * same way whether it comes from a primary or from the disk.
  */
 public final class ReplicaStore {
 
@@ -28,7 +28,7 @@ public final class ReplicaStore {
   /** The time at which entry records are applied, so that nothing in them has expired. */
   private static final long BEFORE_ALL_EXPIRY = 0;
 
-  final VNodeStore store;
+  final ShardStore store;
   final RoutedEngine engine;
   final Storage storage;
   final ReplicationMemory memory;
@@ -45,7 +45,7 @@ public final class ReplicaStore {
   private long clusterId;
 
   public ReplicaStore(
-      VNodeStore store,
+      ShardStore store,
       RoutedEngine engine,
       Storage storage,
       ReplicationMemory memory,
@@ -54,12 +54,12 @@ public final class ReplicaStore {
     this.store = store;
     this.engine = engine;
     this.storage = storage;
-    all = IntStream.range(0, store.slots().vnodes()).mapToObj(Replica::new).toList();
+    all = IntStream.range(0, store.slots().shards()).mapToObj(Replica::new).toList();
     backlog = new Backlog(backlogBytes, all.size());
   }
 
-  public Replica of(int vnode) {
-    return all.get(vnode);
+  public Replica of(int shard) {
+    return all.get(shard);
   }
 
   List<Replica> all() {
@@ -116,17 +116,17 @@ public final class ReplicaStore {
 
   /** Makes a replica incomplete. The next unit must follow {@code version}. */
   void begin(Replica replica, long version) {
-    applyAndLog(RecordKind.BEGIN.begin(record.clear(), replica.vnode()).fixed(version));
+    applyAndLog(RecordKind.BEGIN.begin(record.clear(), replica.shard()).fixed(version));
   }
 
   /** Marks a replica as complete. */
   void end(Replica replica) {
-    applyAndLog(RecordKind.END.begin(record.clear(), replica.vnode()));
+    applyAndLog(RecordKind.END.begin(record.clear(), replica.shard()));
   }
 
   /** Deletes all entries of a replica. */
   void drop(Replica replica) {
-    applyAndLog(RecordKind.DROP.begin(record.clear(), replica.vnode()));
+    applyAndLog(RecordKind.DROP.begin(record.clear(), replica.shard()));
     storage.replaced();
   }
 
@@ -141,11 +141,11 @@ public final class ReplicaStore {
    */
   void remove(Replica replica, int range, LongPredicate versions) {
     store.remove(
-        replica.vnode(),
+        replica.shard(),
         range,
         versions,
         (keys, handle) -> {
-          RecordKind.ENTRY.begin(record.clear(), replica.vnode()).fixed(EntrySlices.PARTIAL);
+          RecordKind.ENTRY.begin(record.clear(), replica.shard()).fixed(EntrySlices.PARTIAL);
           EntryRequests.delete(DatabaseKey.of(keys, handle), record);
           storage.append(record.array(), 0, record.length());
         });
@@ -160,20 +160,20 @@ public final class ReplicaStore {
       case UNIT -> {
         if (in.fixed() == replica.last()) {
           long version = in.fixed();
-          effects(in, replica.vnode(), version, in.number());
+          effects(in, replica.shard(), version, in.number());
           replica.advanceTo(version);
           backlog.add(in.array(), in.offset(), in.length());
         }
       }
-      case ENTRY -> effects(in, replica.vnode(), in.fixed(), BEFORE_ALL_EXPIRY);
+      case ENTRY -> effects(in, replica.shard(), in.fixed(), BEFORE_ALL_EXPIRY);
       case BEGIN -> restart(replica, in.fixed());
       case END -> {
         replica.markComplete();
         // The units of a resync may lack effects, so no other replica may catch up from them.
-        backlog.forget(replica.vnode());
+        backlog.forget(replica.shard());
       }
       case DROP -> {
-        store.clear(replica.vnode());
+        store.clear(replica.shard());
         restart(replica, 0);
       }
       case CLUSTER -> throw new CommandException("ERR a cluster record does not change a replica");
@@ -182,13 +182,13 @@ public final class ReplicaStore {
 
   private void restart(Replica replica, long version) {
     replica.restartAt(version);
-    backlog.forget(replica.vnode());
+    backlog.forget(replica.shard());
   }
 
   /** Runs effects at the primary's time, so that expiry and idle times give the same results. */
-  void effects(WireReader in, int vnode, long version, long timeMs) {
+  void effects(WireReader in, int shard, long version, long timeMs) {
     stamp = version;
-    store.scope(vnode, false);
+    store.scope(shard, false);
     long now = store.overrideTime(timeMs);
     applying = true;
     try {
@@ -202,7 +202,7 @@ public final class ReplicaStore {
         effect = new Arguments();
       }
       store.overrideTime(now);
-      store.scope(VNodeStore.OWNED, false);
+      store.scope(ShardStore.OWNED, false);
     }
   }
 

@@ -49,7 +49,7 @@ final class ReplicaStreams {
         .count();
   }
 
-  /** Starts to replicate a virtual node to a peer. */
+  /** Starts to replicate a shard to a peer. */
   void add(Primary primary, Peer peer) {
     PeerStream stream =
         streams.computeIfAbsent(
@@ -77,9 +77,9 @@ final class ReplicaStreams {
   void drop(Primary primary, Peer peer) {
     Link link = peer.stream();
     StreamMessage.Expectation nothing =
-        new StreamMessage.Expectation(primary.vnode(), primary.epoch(), ReplicaProgress.NO_TOKEN);
+        new StreamMessage.Expectation(primary.shard(), primary.epoch(), ReplicaProgress.NO_TOKEN);
     link.send(new StreamMessage.Probe(stamps.next(peers.now()), List.of(nothing)));
-    link.send(new StreamMessage.Drop(primary.vnode()));
+    link.send(new StreamMessage.Drop(primary.shard()));
   }
 
   /** Handles the loss of all messages that were in flight to a peer. */
@@ -100,7 +100,7 @@ final class ReplicaStreams {
     long stamp = 0;
     List<Acknowledgement> unknown = new ArrayList<>();
     for (Acknowledgement ack : report.replicas()) {
-      Primary primary = primaries.of(ack.vnode());
+      Primary primary = primaries.of(ack.shard());
       ReplicaProgress replica = primary == null ? null : stream.replicas.get(primary);
       if (primary != null && replica != null && ack.epoch() == primary.epoch()) {
         stamp = Math.max(stamp, ack.stamp());
@@ -122,7 +122,7 @@ final class ReplicaStreams {
       Primary primary, ReplicaProgress replica, Acknowledgement ack, DiskState disk) {
     if (ack.promised() > primary.epoch() && !peers.rules().has(ClusterBug.FENCED_ACKNOWLEDGES)) {
       primary.localReplica().promise(ack.promised());
-      primaries.fenced(primary.vnode());
+      primaries.fenced(primary.shard());
       return false;
     }
     boolean fromAnswer = peers.rules().has(ClusterBug.LEASE_FROM_THE_ANSWER);
@@ -149,15 +149,15 @@ final class ReplicaStreams {
   /** Sends replicas their missing writes from the backlog, or schedules a resync if it has none. */
   private void catchUp(PeerStream stream, List<Acknowledgement> acks) {
     long[] reached = new long[replicaStore.all().size()];
-    acks.forEach(ack -> reached[ack.vnode()] = ack.complete() ? ack.last() : 0);
+    acks.forEach(ack -> reached[ack.shard()] = ack.complete() ? ack.last() : 0);
     if (acks.stream()
-        .anyMatch(ack -> ack.complete() && ack.last() != replicaStore.of(ack.vnode()).last())) {
+        .anyMatch(ack -> ack.complete() && ack.last() != replicaStore.of(ack.shard()).last())) {
       replicaStore.backlog.send(reached, stream.peer.stream());
     }
     for (Acknowledgement ack : acks) {
-      Primary primary = requireNonNull(primaries.of(ack.vnode()));
+      Primary primary = requireNonNull(primaries.of(ack.shard()));
       ReplicaProgress replica = requireNonNull(stream.replicas.get(primary));
-      if (reached[ack.vnode()] == primary.last()) {
+      if (reached[ack.shard()] == primary.last()) {
         replica.become(State.STREAMING, stamps.last());
         replicaStore.counts.catchUps++;
         stream.toProbe.add(primary);
@@ -203,12 +203,12 @@ final class ReplicaStreams {
     long token = message.token();
     if (replica != null && replica.awaitsChecksums(token)) {
       Link link = from.stream();
-      link.send(new StreamMessage.Begin(primary.vnode(), token, primary.last()));
+      link.send(new StreamMessage.Begin(primary.shard(), token, primary.last()));
       long[] sums = RangeChecksums.of(message, replicaStore.store.ranges());
       // A later Clear of one of the peer's ranges would delete entries that have already arrived.
       for (int range = 0; range < sums.length && from.hasPublicSeedUnlikeThisNode(); range++) {
         if (sums[range] != 0) {
-          link.send(new StreamMessage.Clear(primary.vnode(), range));
+          link.send(new StreamMessage.Clear(primary.shard(), range));
           sums[range] = 0;
         }
       }

@@ -15,7 +15,7 @@ import dev.trimaran.cache.core.commands.dump.ValueSlices;
 import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.engine.RoutedEngine;
 import dev.trimaran.cache.core.model.Arguments;
-import dev.trimaran.cache.core.store.VNodeStore;
+import dev.trimaran.cache.core.store.ShardStore;
 import dev.trimaran.cache.core.store.keyspace.DatabaseKey;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import dev.trimaran.cache.core.store.packed.View;
@@ -30,9 +30,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a replica complete while its virtual node is being written to. The primary walks over the
- * hash ranges and sends the entries of each range whose checksum differs from the replica's. It
- * sends a bounded batch at a time, whatever the size of the values.
+ * Makes a replica complete while its shard is being written to. The primary walks over the hash
+ * ranges and sends the entries of each range whose checksum differs from the replica's. It sends a
+ * bounded batch at a time, whatever the size of the values.
  *
  * <ol>
  *   <li><b>The replica receives every unit from the start</b>, so that it is current when the walk
@@ -78,12 +78,12 @@ final class Resync {
   /** The large key in transit. The cursor is valid while the key has this version. */
   private record Transfer(DatabaseKey key, long version, ValueSlices slices) {}
 
-  private final VNodeStore store;
+  private final ShardStore store;
   private final RoutedEngine engine;
   private final RingRules rules;
   private final Link link;
   private final EntrySlices out;
-  private final int vnode;
+  private final int shard;
   private final long startVersion;
   private final long[] replicaChecksums;
   private final boolean mayOmitEffects;
@@ -121,9 +121,9 @@ final class Resync {
     store = replicaStore.store;
     engine = replicaStore.engine;
     link = peer.stream();
-    vnode = source.vnode();
+    shard = source.shard();
     startVersion = source.last();
-    out = new EntrySlices(link, vnode, rules);
+    out = new EntrySlices(link, shard, rules);
     mayOmitEffects = peer.facts().release() >= RELEASE_WITH_DEFERRED_KEYS;
   }
 
@@ -135,7 +135,7 @@ final class Resync {
     return walked == replicaChecksums.length;
   }
 
-  /** Returns whether writers of the virtual node must wait (rule 4). */
+  /** Returns whether writers of the shard must wait (rule 4). */
   boolean holdsWriters() {
     return !urgent.isEmpty() && !rules.has(ClusterBug.BUSY_KEY_DOES_NOT_HOLD_WRITERS);
   }
@@ -234,9 +234,9 @@ final class Resync {
 
   /** Sends about {@code bytes} bytes. Returns the unused part, which may be negative. */
   long advance(long bytes) {
-    long entries = store.count(vnode);
+    long entries = store.count(shard);
     long rangeWork = ENTRY_WORK * (1 + entries / store.ranges());
-    BitSet occupied = entries <= MAX_SPARSE_ENTRIES ? store.occupiedRanges(vnode) : null;
+    BitSet occupied = entries <= MAX_SPARSE_ENTRIES ? store.occupiedRanges(shard) : null;
     boolean wasHolding = holdsWriters();
     long left = bytes;
     // Stopping when the last urgent key has been sent lets the held writers run.
@@ -278,15 +278,15 @@ final class Resync {
   /** Sends the next range if it differs. Defers its keys once the link has reached {@code end}. */
   private void walkRange(long end, boolean isKnownEmpty) {
     int range = walked++;
-    long checksum = isKnownEmpty ? 0 : RangeChecksums.ofVersions(store, vnode, range);
+    long checksum = isKnownEmpty ? 0 : RangeChecksums.ofVersions(store, shard, range);
     if (checksum == replicaChecksums[range]) {
       return;
     }
     if (replicaChecksums[range] != 0) {
-      link.send(new StreamMessage.Clear(vnode, range));
+      link.send(new StreamMessage.Clear(shard, range));
     }
     store.walk(
-        vnode,
+        shard,
         range,
         (keys, handle) -> {
           if (keys.version(handle) > startVersion) {

@@ -24,7 +24,7 @@ public final class SnapshotRecords {
    * Starts a snapshot by passing on its first records. Interrupts every resync into this node,
    * because a resync writes entries with old versions, which the snapshot would take for its own.
    *
-   * @return for each virtual node, the last version that belongs to the snapshot
+   * @return for each shard, the last version that belongs to the snapshot
    */
   public long[] begin(Consumer<Wire> records) {
     if (!replicas.loader().describeBackup(records)) {
@@ -32,14 +32,14 @@ public final class SnapshotRecords {
     }
     long[] versions = new long[replicas.all().size()];
     for (Replica replica : replicas.all()) {
-      int vnode = replica.vnode();
+      int shard = replica.shard();
       replica.interrupt();
-      versions[vnode] = Math.max(replica.last(), ReplicaStore.OWN_DATA);
+      versions[shard] = Math.max(replica.last(), ReplicaStore.OWN_DATA);
       if (replica.last() != 0) {
-        records.accept(RecordKind.BEGIN.begin(record.clear(), vnode).fixed(replica.last()));
+        records.accept(RecordKind.BEGIN.begin(record.clear(), shard).fixed(replica.last()));
       }
       if (replica.isComplete()) {
-        records.accept(RecordKind.END.begin(record.clear(), vnode));
+        records.accept(RecordKind.END.begin(record.clear(), shard));
       }
     }
     return versions;
@@ -50,21 +50,21 @@ public final class SnapshotRecords {
     return replicas.all().stream().anyMatch(Replica::isResyncing);
   }
 
-  public int vnode(Keyspace keys, long handle) {
+  public int shard(Keyspace keys, long handle) {
     return replicas
         .store
         .slots()
-        .vnode(keys.keyArray(handle), keys.keyOffset(handle), keys.keyLength(handle));
+        .shard(keys.keyArray(handle), keys.keyOffset(handle), keys.keyLength(handle));
   }
 
   /** Starts an entry record, to which the caller adds requests. */
-  public Wire entryRecord(int vnode, long version) {
-    return RecordKind.ENTRY.begin(record.clear(), vnode).fixed(version);
+  public Wire entryRecord(int shard, long version) {
+    return RecordKind.ENTRY.begin(record.clear(), shard).fixed(version);
   }
 
   /** Returns the record of an entry that is not large. */
   public Wire describe(Keyspace keys, long handle) {
-    requests.describe(keys, handle, entryRecord(vnode(keys, handle), keys.version(handle)));
+    requests.describe(keys, handle, entryRecord(shard(keys, handle), keys.version(handle)));
     return record;
   }
 }

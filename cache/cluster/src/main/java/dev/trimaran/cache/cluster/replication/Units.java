@@ -16,7 +16,7 @@ import dev.trimaran.cache.core.engine.Journal;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.model.Slots;
-import dev.trimaran.cache.core.store.VNodeStore;
+import dev.trimaran.cache.core.store.ShardStore;
 import dev.trimaran.cache.core.store.keyspace.DatabaseKey;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import dev.trimaran.cache.core.store.packed.View;
@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The journal of a cluster node. It collects the effects of a request and, when the request ends,
- * turns them into one unit for each virtual node. Each unit goes to the append-only log, the
- * backlog and the replicas.
+ * turns them into one unit for each shard. Each unit goes to the append-only log, the backlog and
+ * the replicas.
  */
 public final class Units implements Journal {
 
@@ -46,7 +46,7 @@ public final class Units implements Journal {
   private final Set<Resync> touched = new LinkedHashSet<>();
   private final View key = new View();
 
-  /** The buffer of a request's first unit. A buffer for each virtual node would retain too much. */
+  /** The buffer of a request's first unit. A buffer for each shard would retain too much. */
   private final Wire firstUnit = new Wire();
 
   private @Nullable Primary current;
@@ -71,10 +71,10 @@ public final class Units implements Journal {
     slots = replicaStore.store.slots();
   }
 
-  /** Starts a request for a virtual node. {@link #commit} must follow. */
+  /** Starts a request for a shard. {@link #commit} must follow. */
   public void begin(Primary primary) {
     select(primary);
-    replicaStore.store.scope(primary.vnode(), primary.isFullElsewhere());
+    replicaStore.store.scope(primary.shard(), primary.isFullElsewhere());
   }
 
   private void select(@Nullable Primary primary) {
@@ -85,7 +85,7 @@ public final class Units implements Journal {
   }
 
   private @Nullable Primary primaryOf(View of) {
-    return primaries.apply(slots.vnode(of.array(), of.offset(), of.length()));
+    return primaries.apply(slots.shard(of.array(), of.offset(), of.length()));
   }
 
   @Override
@@ -173,7 +173,7 @@ public final class Units implements Journal {
     snapshots.beforeFlush(database);
   }
 
-  /** Ignores changes outside any virtual node, such as functions, because the table stores them. */
+  /** Ignores changes outside any shard, such as functions, because the table stores them. */
   @Override
   public void append(int database, Arguments request) {
     add(current, database, request);
@@ -197,7 +197,7 @@ public final class Units implements Journal {
 
   private Wire open(Primary primary, long version) {
     Wire unit = open.isEmpty() ? firstUnit : new Wire();
-    RecordKind.UNIT.begin(unit, primary.vnode()).fixed(primary.last()).fixed(version);
+    RecordKind.UNIT.begin(unit, primary.shard()).fixed(primary.last()).fixed(version);
     unit.number(replicaStore.store.databases().now());
     primary.openUnit(unit, version);
     open.add(primary);
@@ -224,7 +224,7 @@ public final class Units implements Journal {
   public void commit() {
     current = null;
     isWriting = false;
-    replicaStore.store.scope(VNodeStore.OWNED, false);
+    replicaStore.store.scope(ShardStore.OWNED, false);
     if (!touched.isEmpty()) {
       touched.forEach(Resync::unitEnded);
       touched.clear();

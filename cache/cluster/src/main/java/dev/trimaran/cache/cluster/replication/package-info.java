@@ -1,5 +1,5 @@
 /**
- * Replicates virtual nodes: streams effects, counts acknowledgements, resyncs replicas, and changes
+ * Replicates shards: streams effects, counts acknowledgements, resyncs replicas, and changes
  * in-sync replica sets.
  *
  * <pre>{@code
@@ -10,8 +10,8 @@
  *              +-------acknowledgements--------+
  * }</pre>
  *
- * <p>All the effects of one request on a virtual node form a <i>unit</i>. A unit has a version and
- * names the previous version, and a replica applies it only on top of that version. Each version is
+ * <p>All the effects of one request on a shard form a <i>unit</i>. A unit has a version and names
+ * the previous version, and a replica applies it only on top of that version. Each version is
  * written by exactly one primary, so two complete replicas with the same last version have the same
  * entries.
  *

@@ -33,7 +33,7 @@ public final class ConnectedClient extends RoutedClient {
 
   final Forwarding forwarding = new Forwarding(this);
   final OpenTransaction transaction = new OpenTransaction();
-  final WrittenVNodes written = new WrittenVNodes(peers, router.slots.vnodes());
+  final WrittenShards written = new WrittenShards(peers, router.slots.shards());
 
   private final KeylessCommands keyless;
   private final KeyedCommands keyed;
@@ -260,8 +260,8 @@ public final class ConnectedClient extends RoutedClient {
   }
 
   /** Rejects a request that has waited too long for a primary. Returns false if it should wait. */
-  boolean rejectIfDown(int vnode, Arguments request) {
-    return router.isDown(vnode) && reject(request, router.queries().unavailable(vnode));
+  boolean rejectIfDown(int shard, Arguments request) {
+    return router.isDown(shard) && reject(request, router.queries().unavailable(shard));
   }
 
   /** Returns when the request that is now starting arrived, which may be before it was held. */
@@ -269,8 +269,8 @@ public final class ConnectedClient extends RoutedClient {
     return held == null ? peers.now() : heldSinceMs;
   }
 
-  void wroteTo(int vnode) {
-    written.add(vnode, consistency().write());
+  void wroteTo(int shard) {
+    written.add(shard, consistency().write());
   }
 
   @Override

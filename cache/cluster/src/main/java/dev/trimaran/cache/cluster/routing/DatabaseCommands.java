@@ -12,7 +12,7 @@ import dev.trimaran.cache.core.model.Slots;
 import dev.trimaran.cache.core.model.Word;
 import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.core.protocol.reply.ReplyBytes;
-import dev.trimaran.cache.core.store.VNodeStore;
+import dev.trimaran.cache.core.store.ShardStore;
 import dev.trimaran.cache.core.store.packed.View;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** Runs a command that names no key but needs the primaries of several virtual nodes. */
+/** Runs a command that names no key but needs the primaries of several shards. */
 final class DatabaseCommands {
 
   private static final Word COUNT = Word.of("COUNT");
@@ -69,56 +69,56 @@ final class DatabaseCommands {
       case "wait" -> await();
       case LogWait.NAME -> awaitLogs(LogWait.of(request));
       case "keys" ->
-          onEveryVNode(replies ->
+          onEveryShard(replies ->
               ReplyBytes.writeArray(
                   replies.stream().flatMap(keys -> ReplyBytes.elements(keys).stream()).toList(),
                   reply));
-      case "dbsize" -> onEveryVNode(sizes -> reply.integer(ReplyBytes.sum(sizes)));
-      default -> onEveryVNode(unused -> reply.ok());
+      case "dbsize" -> onEveryShard(sizes -> reply.integer(ReplyBytes.sum(sizes)));
+      default -> onEveryShard(unused -> reply.ok());
     }
   }
 
-  private void onEveryVNode(Consumer<List<byte[]>> merge) {
-    vnodes().forEach(vnode -> scatter.part(vnode, request));
+  private void onEveryShard(Consumer<List<byte[]>> merge) {
+    shards().forEach(shard -> scatter.part(shard, request));
     scatter.merge(merge, false);
   }
 
-  /** Returns all virtual nodes, or on the cluster port those of which this node is the primary. */
-  private List<Integer> vnodes() {
+  /** Returns all shards, or on the cluster port those of which this node is the primary. */
+  private List<Integer> shards() {
     Peers peers = client.peers;
     boolean onlyOwn = client.isLimitedToOwnSlots(spec.is(Flag.WRITE));
-    return IntStream.range(0, slots.vnodes())
-        .filter(vnode -> !onlyOwn || peers.table().row(vnode).primary().equals(peers.self()))
+    return IntStream.range(0, slots.shards())
+        .filter(shard -> !onlyOwn || peers.table().row(shard).primary().equals(peers.self()))
         .boxed()
         .toList();
   }
 
-  /** Continues with the next virtual node until it has found the requested number of keys. */
+  /** Continues with the next shard until it has found the requested number of keys. */
   private void scan(String cursor, List<byte[]> found) {
     boolean isNumber = cursor.matches("[0-9]{1,18}");
-    int from = isNumber && slots.isSharded() ? VNodeStore.vnodeOfCursor(Long.parseLong(cursor)) : 0;
-    // On the cluster port, finish a virtual node even if another node has become its primary.
+    int from = isNumber && slots.isSharded() ? ShardStore.shardOfCursor(Long.parseLong(cursor)) : 0;
+    // On the cluster port, finish a shard even if another node has become its primary.
     boolean isBegun =
-        isNumber && from < slots.vnodes() && Long.parseLong(cursor) != VNodeStore.firstCursor(from);
-    List<Integer> candidates = isBegun ? List.of(from) : vnodes();
-    Integer vnode = candidates.stream().filter(each -> each >= from).findFirst().orElse(null);
-    if (vnode == null) {
+        isNumber && from < slots.shards() && Long.parseLong(cursor) != ShardStore.firstCursor(from);
+    List<Integer> candidates = isBegun ? List.of(from) : shards();
+    Integer shard = candidates.stream().filter(each -> each >= from).findFirst().orElse(null);
+    if (shard == null) {
       scatter.merge(unused -> writeScanReply("0", found), true);
       return;
     }
     byte[][] words =
         IntStream.range(0, request.count()).mapToObj(request::copy).toArray(byte[][]::new);
     words[1] =
-        (vnode == from || !isNumber ? cursor : Long.toString(VNodeStore.firstCursor(vnode)))
+        (shard == from || !isNumber ? cursor : Long.toString(ShardStore.firstCursor(shard)))
             .getBytes(UTF_8);
-    scatter.part(vnode, Arguments.of(words));
+    scatter.part(shard, Arguments.of(words));
     scatter.merge(
         replies -> {
           List<byte[]> answer = ReplyBytes.elements(replies.getFirst());
           String next = ReplyBytes.text(answer.getFirst());
           found.addAll(ReplyBytes.elements(answer.getLast()));
           boolean isAtNext =
-              slots.isSharded() && VNodeStore.vnodeOfCursor(Long.parseLong(next)) > vnode;
+              slots.isSharded() && ShardStore.shardOfCursor(Long.parseLong(next)) > shard;
           if (isAtNext && found.size() < scanCount()) {
             scan(next, found);
           } else {
@@ -142,10 +142,10 @@ final class DatabaseCommands {
     ReplyBytes.writeArray(found, reply);
   }
 
-  /** Picks a virtual node with a probability proportional to its size, and then one of its keys. */
+  /** Picks a shard with a probability proportional to its size, and then one of its keys. */
   private void randomKey() {
-    List<Integer> vnodes = vnodes();
-    vnodes.forEach(vnode -> scatter.part(vnode, Arguments.of("DBSIZE")));
+    List<Integer> shards = shards();
+    shards.forEach(shard -> scatter.part(shard, Arguments.of("DBSIZE")));
     scatter.merge(
         sizes -> {
           long all = ReplyBytes.sum(sizes);
@@ -153,7 +153,7 @@ final class DatabaseCommands {
           for (int i = 0; i < sizes.size(); i++) {
             left -= ReplyBytes.integer(sizes.get(i));
             if (left < 0) {
-              scatter.part(vnodes.get(i), request);
+              scatter.part(shards.get(i), request);
               scatter.merge(keys -> reply.raw(keys.getFirst()), true);
               return;
             }
@@ -163,12 +163,9 @@ final class DatabaseCommands {
         true);
   }
 
-  /**
-   * Replies with the minimum, over all virtual nodes, of the replicas that have the client's
-   * writes.
-   */
+  /** Replies with the minimum, over all shards, of the replicas that have the client's writes. */
   private void await() {
-    client.written.stream().forEach(vnode -> scatter.part(vnode, request));
+    client.written.stream().forEach(shard -> scatter.part(shard, request));
     long withoutWrites = Math.max(0, client.peers.table().row(0).inSync().size() - 1);
     scatter.merge(
         counts ->
@@ -178,7 +175,7 @@ final class DatabaseCommands {
         true);
   }
 
-  /** Replies whether the primaries of the virtual nodes that the client wrote to have synced. */
+  /** Replies whether the primaries of the shards that the client wrote to have synced. */
   private void awaitLogs(LogWait wait) {
     if (wait.replicas() > 0) {
       scatter.merge(unused -> reply.refused(REPLICA_LOGS), false);
@@ -187,7 +184,7 @@ final class DatabaseCommands {
     // A client without writes asks one primary, which reports whether the log is turned on.
     int[] written = client.written.stream().toArray();
     Arrays.stream(written.length == 0 ? new int[1] : written)
-        .forEach(vnode -> scatter.part(vnode, request));
+        .forEach(shard -> scatter.part(shard, request));
     scatter.merge(
         synced ->
             LogWait.reply(

@@ -14,7 +14,7 @@ import java.util.function.LongPredicate;
 /**
  * The body of a {@code REQUEST} message, as a proxy client receives it.
  *
- * @param vnode the virtual node, or {@link PendingRequest#NO_VNODE}
+ * @param shard the shard, or {@link PendingRequest#NO_SHARD}
  * @param epoch the only epoch in which the request may run
  * @param definitions the version of the users and functions that the sending node had
  * @param startedMs the time, on this node's clock, from which the request's timeout is measured
@@ -23,7 +23,7 @@ import java.util.function.LongPredicate;
  * @param requests one request, or a transaction from {@code MULTI} to {@code EXEC}
  */
 record ForwardedRequest(
-    int vnode,
+    int shard,
     int epoch,
     long definitions,
     long startedMs,
@@ -45,7 +45,7 @@ record ForwardedRequest(
   static void send(Link link, long clientId, PendingRequest pending, Peers peers) {
     Replay replay = pending.replay();
     Wire out = ClientMessageKind.REQUEST.begin(link).number(clientId);
-    out.number(pending.vnode() + 1L).number(pending.epoch());
+    out.number(pending.shard() + 1L).number(pending.epoch());
     out.number(peers.table().definitions().number()).number(peers.now() - pending.sinceMs());
     out.number(replay.watches()).bytes(replay.context());
     for (int i = 0; i < replay.requests().size(); i++) {
@@ -62,7 +62,7 @@ record ForwardedRequest(
    */
   static ForwardedRequest read(
       WireReader message, byte[] previousContext, long nowMs, LongPredicate hasRoom) {
-    int vnode = message.small() - 1;
+    int shard = message.small() - 1;
     int epoch = message.small();
     long definitions = message.number();
     long startedMs = nowMs - message.number();
@@ -74,7 +74,7 @@ record ForwardedRequest(
     if (!hasRoom.test(encoded.length())) {
       List<Arguments> substitute = List.of(ClientMemoryErrors.discardedRequest());
       return new ForwardedRequest(
-          vnode, epoch, definitions, startedMs, watches, context, substitute);
+          shard, epoch, definitions, startedMs, watches, context, substitute);
     }
     WireReader rest = new WireReader(encoded.copy());
     List<Arguments> requests = new ArrayList<>(1);
@@ -82,6 +82,6 @@ record ForwardedRequest(
       requests.add(new Arguments());
       rest.request(requests.getLast());
     }
-    return new ForwardedRequest(vnode, epoch, definitions, startedMs, watches, context, requests);
+    return new ForwardedRequest(shard, epoch, definitions, startedMs, watches, context, requests);
   }
 }

@@ -109,15 +109,15 @@ final class Forwarding {
    *
    * @param sinceMs the time from which the request's timeout is measured
    */
-  PendingRequest add(int vnode, Replay replay, boolean writes, long sinceMs) {
-    PendingRequest pending = client.add(vnode, sinceMs, writes);
+  PendingRequest add(int shard, Replay replay, boolean writes, long sinceMs) {
+    PendingRequest pending = client.add(shard, sinceMs, writes);
     client.keep(pending, replay);
     return pending;
   }
 
-  /** Sends a request to the primary of its virtual node. It stays unsent if there is none. */
+  /** Sends a request to the primary of its shard. It stays unsent if there is none. */
   void send(PendingRequest pending) {
-    Peer owner = router.owner(pending.vnode());
+    Peer owner = router.owner(pending.shard());
     if (owner == null) {
       orderedAt = OUT_OF_ORDER;
     } else {
@@ -126,12 +126,12 @@ final class Forwarding {
   }
 
   void send(PendingRequest pending, Peer to) {
-    int vnode = pending.vnode();
-    if (vnode == PendingRequest.NO_VNODE) {
+    int shard = pending.shard();
+    if (shard == PendingRequest.NO_SHARD) {
       pending.sent(0);
     } else {
       router.scripts.prepare(to, pending.replay().requests());
-      pending.sent(peers.table().row(vnode).epoch());
+      pending.sent(peers.table().row(shard).epoch());
     }
     ForwardedRequest.send(to.clients(), clientId(), pending, peers);
     open.computeIfAbsent(to, unused -> new ArrayDeque<>()).add(pending);
@@ -229,12 +229,12 @@ final class Forwarding {
     if (endIfCancelled(oldest) || isOvertaken(oldest)) {
       return;
     }
-    int vnode = oldest.vnode();
-    Peer owner = router.owner(vnode);
+    int shard = oldest.shard();
+    Peer owner = router.owner(shard);
     boolean isReturned = oldest.state() == PendingRequest.State.RETURNED;
-    if (owner == null || (isReturned && peers.table().row(vnode).epoch() <= oldest.epoch())) {
-      if (router.isDown(vnode)) {
-        oldest.fail(router.queries().unavailable(vnode));
+    if (owner == null || (isReturned && peers.table().row(shard).epoch() <= oldest.epoch())) {
+      if (router.isDown(shard)) {
+        oldest.fail(router.queries().unavailable(shard));
       }
     } else if (replay.redirectSlot() >= 0 && !owner.isSelf() && !oldest.isResolved()) {
       oldest.fail(ClusterErrors.moved(replay.redirectSlot(), owner.facts()));
@@ -246,7 +246,7 @@ final class Forwarding {
   /** Returns whether a later write has run or may still run. Fails the request if it has run. */
   private boolean isOvertaken(PendingRequest oldest) {
     for (PendingRequest later : client.queue) {
-      if (later.writes() && later.vnode() == oldest.vnode() && !later.needsSending()) {
+      if (later.writes() && later.shard() == oldest.shard() && !later.needsSending()) {
         if (later.state() != PendingRequest.State.SENT) {
           oldest.fail(ClusterErrors.DOWN);
         }

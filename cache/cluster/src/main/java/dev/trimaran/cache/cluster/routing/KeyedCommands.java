@@ -112,13 +112,13 @@ final class KeyedCommands {
 
   /** Runs a request here, forwards it or redirects it, depending on the primary of its slot. */
   boolean atSlot(int slot, CommandSpec spec, Arguments request) {
-    int vnode = router.slots.vnode(slot);
-    Peer owner = router.owner(vnode);
-    Primary primary = router.primaries.of(vnode);
+    int shard = router.slots.shard(slot);
+    Peer owner = router.owner(shard);
+    Primary primary = router.primaries.of(shard);
     if (owner == null || (owner.isSelf() && (primary == null || !primary.serves()))) {
-      return client.rejectIfDown(vnode, request);
+      return client.rejectIfDown(shard, request);
     }
-    router.markUp(vnode);
+    router.markUp(shard);
     boolean isExec = client.isInTransaction();
     if (!owner.isSelf()
         && client.isLimitedToOwnSlots(isExec ? transaction.writes() : spec.is(Flag.WRITE))) {
@@ -137,7 +137,7 @@ final class KeyedCommands {
       if (!LinkLimits.hasRoom(router.budget, bytes) || !LinkLimits.canReceive(owner, bytes)) {
         return client.reject(request, ClientMemoryErrors.REQUEST);
       }
-      forward(vnode, spec, request, writes);
+      forward(shard, spec, request, writes);
     } else if (forwarding.hasOpenRequestsAt(owner) || (writes && primary.isCongested())) {
       return false;
     } else if (writes && client.lacksReplicas(primary)) {
@@ -148,7 +148,7 @@ final class KeyedCommands {
       runHere(primary, slot, spec, request, writes);
     }
     if (writes) {
-      client.wroteTo(vnode);
+      client.wroteTo(shard);
     }
     if (isExec) {
       client.endTransaction();
@@ -175,7 +175,7 @@ final class KeyedCommands {
     }
   }
 
-  private void forward(int vnode, CommandSpec spec, Arguments request, boolean writes) {
+  private void forward(int shard, CommandSpec spec, Arguments request, boolean writes) {
     Replay replay;
     if (client.isInTransaction()) {
       List<Arguments> all = wholeTransaction(request);
@@ -189,7 +189,7 @@ final class KeyedCommands {
     if (!client.admit(request)) {
       return;
     }
-    PendingRequest pending = forwarding.add(vnode, replay, writes, client.startedMs());
+    PendingRequest pending = forwarding.add(shard, replay, writes, client.startedMs());
     if (silent) {
       pending.markSilent();
     }
@@ -234,7 +234,7 @@ final class KeyedCommands {
     }
     Peer owner =
         slot >= 0 && client.isLimitedToOwnSlots(writes)
-            ? router.owner(router.slots.vnode(slot))
+            ? router.owner(router.slots.shard(slot))
             : null;
     return owner == null || owner.isSelf() ? null : ClusterErrors.moved(slot, owner.facts());
   }
@@ -254,6 +254,6 @@ final class KeyedCommands {
   }
 
   private int epoch(int slot) {
-    return router.peers.table().row(router.slots.vnode(slot)).epoch();
+    return router.peers.table().row(router.slots.shard(slot)).epoch();
   }
 }

@@ -184,7 +184,7 @@ final class KeylessCommands {
         : local(spec, request, Route.LOCAL);
   }
 
-  /** Starts a request that is sent to several virtual nodes or nodes. */
+  /** Starts a request that is sent to several shards or nodes. */
   boolean scatter(CommandSpec spec, Arguments request, Route route) {
     if (!router.peers.hasJoined()) {
       return client.rejectIfDown(0, request);
@@ -198,7 +198,7 @@ final class KeylessCommands {
     long copies =
         switch (route) {
           case SPLIT, POP -> 1;
-          case DATABASE, WAIT -> router.slots.vnodes();
+          case DATABASE, WAIT -> router.slots.shards();
           default -> router.peers.all().size();
         };
     if (request.span() > RoutedClient.MAX_COPIED_BYTES

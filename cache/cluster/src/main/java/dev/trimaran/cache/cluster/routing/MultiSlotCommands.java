@@ -36,7 +36,7 @@ final class MultiSlotCommands {
     reply = scatter.reply;
   }
 
-  /** Sends each virtual node the part of the request that names its keys. */
+  /** Sends each shard the part of the request that names its keys. */
   void split() {
     int step = spec.keys().getFirst().step();
     if ((request.count() - 1) % step != 0) {
@@ -44,21 +44,21 @@ final class MultiSlotCommands {
           unused -> reply.refused(CommandErrors.wrongNumberOfArguments(spec.name())), false);
       return;
     }
-    Map<Integer, List<Integer>> byVnode = new LinkedHashMap<>();
+    Map<Integer, List<Integer>> byShard = new LinkedHashMap<>();
     for (int i = 1; i < request.count(); i += step) {
-      byVnode
-          .computeIfAbsent(slots.vnode(RequestSlots.of(request, i)), unused -> new ArrayList<>())
+      byShard
+          .computeIfAbsent(slots.shard(RequestSlots.of(request, i)), unused -> new ArrayList<>())
           .add(i);
     }
     Map<Integer, Arguments> parts = new LinkedHashMap<>();
-    byVnode.forEach((vnode, keys) -> {
+    byShard.forEach((shard, keys) -> {
       Arguments part = new Arguments();
       part.begin(request.array());
       part.add(request.offset(0), request.length(0));
       keys.forEach(key ->
           IntStream.range(key, key + step)
               .forEach(i -> part.add(request.offset(i), request.length(i))));
-      parts.put(vnode, part);
+      parts.put(shard, part);
     });
     if (!parts.entrySet().stream().allMatch(part -> canReceive(part.getKey(), part.getValue()))) {
       scatter.merge(unused -> reply.refused(ClientMemoryErrors.REQUEST), false);
@@ -68,7 +68,7 @@ final class MultiSlotCommands {
     scatter.merge(
         replies -> {
           switch (spec.name()) {
-            case "mget" -> inKeyOrder(List.copyOf(byVnode.values()), replies);
+            case "mget" -> inKeyOrder(List.copyOf(byShard.values()), replies);
             case "mset" -> reply.ok();
             default -> reply.integer(ReplyBytes.sum(replies));
           }
@@ -76,8 +76,8 @@ final class MultiSlotCommands {
         false);
   }
 
-  private boolean canReceive(int vnode, Arguments part) {
-    Peer owner = client.router.owner(vnode);
+  private boolean canReceive(int shard, Arguments part) {
+    Peer owner = client.router.owner(shard);
     return owner == null || LinkLimits.canReceive(owner, LinkLimits.bytes(part));
   }
 
@@ -104,7 +104,7 @@ final class MultiSlotCommands {
       byte[] timeout =
           seconds == null || seconds < 0 ? request.copy(last) : "0.001".getBytes(US_ASCII);
       scatter.part(
-          slots.vnode(RequestSlots.of(request, key)),
+          slots.shard(RequestSlots.of(request, key)),
           Arguments.of(request.copy(0), request.copy(key), timeout));
       scatter.merge(
           replies -> {

@@ -137,9 +137,9 @@ public final class NodeQueries {
   private byte[] encodeShardSizes() {
     long[] sizes = router.primaries.redundancy().measureShards();
     Wire out = new Wire();
-    for (int vnode = 0; vnode < sizes.length; vnode++) {
-      if (peers.isInSync(vnode)) {
-        out.number(vnode).number(sizes[vnode]);
+    for (int shard = 0; shard < sizes.length; shard++) {
+      if (peers.isInSync(shard)) {
+        out.number(shard).number(sizes[shard]);
       }
     }
     return out.copy();
@@ -194,10 +194,10 @@ public final class NodeQueries {
     return report == null ? null : report.error();
   }
 
-  /** Returns the error for a request that has waited in vain for the primary of a virtual node. */
-  CommandException unavailable(int vnode) {
+  /** Returns the error for a request that has waited in vain for the primary of a shard. */
+  CommandException unavailable(int shard) {
     CommandException error =
-        peers.hasJoined() ? busyError(peers.of(peers.table().row(vnode).primary())) : null;
+        peers.hasJoined() ? busyError(peers.of(peers.table().row(shard).primary())) : null;
     return error == null ? ClusterErrors.DOWN : error;
   }
 

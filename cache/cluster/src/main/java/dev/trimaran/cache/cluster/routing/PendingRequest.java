@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class PendingRequest {
 
-  /** The virtual node of a request that is addressed to a node. */
-  static final int NO_VNODE = -1;
+  /** The shard of a request that is addressed to a node. */
+  static final int NO_SHARD = -1;
 
   private static final byte[] NO_REPLY = new byte[0];
 
@@ -74,7 +74,7 @@ final class PendingRequest {
     boolean isMet(PendingRequest request);
   }
 
-  private final int vnode;
+  private final int shard;
   private final long sinceMs;
   private final boolean writes;
   private State state = State.UNSENT;
@@ -107,8 +107,8 @@ final class PendingRequest {
    *
    * @param sinceMs the time from which the request's timeout is measured
    */
-  PendingRequest(int vnode, long sinceMs, boolean writes) {
-    this.vnode = vnode;
+  PendingRequest(int shard, long sinceMs, boolean writes) {
+    this.shard = shard;
     this.sinceMs = sinceMs;
     this.writes = writes;
   }
@@ -131,8 +131,8 @@ final class PendingRequest {
     return blocking && state != State.AWAITING && state != State.DONE;
   }
 
-  int vnode() {
-    return vnode;
+  int shard() {
+    return shard;
   }
 
   long sinceMs() {
@@ -332,7 +332,7 @@ final class PendingRequest {
   /** The link was lost after the request was sent, so whether the request ran is unknown. */
   void linkLost() {
     Checks.that(state == State.SENT, "only a forwarded request can be lost with its link");
-    if (writes || vnode == NO_VNODE) {
+    if (writes || shard == NO_SHARD) {
       fail(ClusterErrors.UNSURE);
     } else if (position == Position.RELATIVE) {
       fail(StreamPositions.LOST);
@@ -347,7 +347,7 @@ final class PendingRequest {
         "a request has a condition exactly while it is awaiting or merging");
     Checks.that(state != State.SENT || replay != null, "a forwarded request can be sent again");
     Checks.that(
-        state != State.BLOCKED || (exclusive && vnode != NO_VNODE),
+        state != State.BLOCKED || (exclusive && shard != NO_SHARD),
         "a blocked request is exclusive and belongs to a shard");
     Checks.that(!writes || position == Position.ABSOLUTE, "only reads have a relative position");
   }

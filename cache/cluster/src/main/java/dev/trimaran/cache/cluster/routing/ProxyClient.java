@@ -108,19 +108,19 @@ final class ProxyClient extends RoutedClient {
         || router.routed.isPaused(client, spec, last, peers.wallMs())) {
       return false;
     }
-    if (next.vnode() == PendingRequest.NO_VNODE) {
+    if (next.shard() == PendingRequest.NO_SHARD) {
       if (adopt(next.context())) {
         runLocal(last);
       }
       return true;
     }
-    if (peers.table().row(next.vnode()).epoch() > next.epoch()) {
-      add(next.vnode(), next.startedMs(), false).returned();
+    if (peers.table().row(next.shard()).epoch() > next.epoch()) {
+      add(next.shard(), next.startedMs(), false).returned();
       return true;
     }
-    Primary primary = router.primaries.of(next.vnode());
+    Primary primary = router.primaries.of(next.shard());
     if (primary == null || primary.epoch() != next.epoch() || !primary.serves()) {
-      return router.isDown(next.vnode()) && reject(ClusterErrors.DOWN);
+      return router.isDown(next.shard()) && reject(ClusterErrors.DOWN);
     }
     if (router.broadcasts.delays(spec)) {
       return false;
@@ -153,7 +153,7 @@ final class ProxyClient extends RoutedClient {
   }
 
   private void run(Primary primary, CommandSpec spec, ForwardedRequest next, boolean writes) {
-    router.markUp(primary.vnode());
+    router.markUp(primary.shard());
     if (writes && lacksReplicas(primary)) {
       reject(ClusterErrors.NO_REPLICAS);
       return;
@@ -182,7 +182,7 @@ final class ProxyClient extends RoutedClient {
     }
   }
 
-  /** Runs {@code WAIT} for one virtual node. The client's node has validated the arguments. */
+  /** Runs {@code WAIT} for one shard. The client's node has validated the arguments. */
   private void awaitReplicas(Primary primary, Arguments request, long startedMs) {
     long wanted = Long.parseLong(request.text(1));
     long timeoutMs = Long.parseLong(request.text(2));
@@ -197,10 +197,10 @@ final class ProxyClient extends RoutedClient {
           }
           return waiting.state() != PendingRequest.State.AWAITING;
         };
-    add(primary.vnode(), startedMs, false).await(replicated);
+    add(primary.shard(), startedMs, false).await(replicated);
   }
 
-  /** Runs {@code WAITAOF} for one virtual node, and answers 1 if the log is synced or else 0. */
+  /** Runs {@code WAITAOF} for one shard, and answers 1 if the log is synced or else 0. */
   private void awaitLog(Primary primary, LogWait wait, long startedMs) {
     BooleanSupplier isSynced = router.primaries.syncBarrier();
     if (isSynced == null && wait.isLocal()) {
@@ -218,7 +218,7 @@ final class ProxyClient extends RoutedClient {
           }
           return waiting.state() != PendingRequest.State.AWAITING;
         };
-    add(primary.vnode(), startedMs, false).await(synced);
+    add(primary.shard(), startedMs, false).await(synced);
   }
 
   /**

@@ -11,7 +11,7 @@ import dev.trimaran.cache.core.commands.spec.KeyArgument;
 import dev.trimaran.cache.core.commands.spec.KeyPositions;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.protocol.session.Consistency;
-import dev.trimaran.cache.core.store.VNodeStore;
+import dev.trimaran.cache.core.store.ShardStore;
 import dev.trimaran.cache.core.store.packed.View;
 
 /**
@@ -29,10 +29,10 @@ final class ReplyConditions {
 
   private final Peers peers;
   private final Primaries primaries;
-  private final VNodeStore store;
+  private final ShardStore store;
   private final View key = new View();
 
-  ReplyConditions(Peers peers, Primaries primaries, VNodeStore store) {
+  ReplyConditions(Peers peers, Primaries primaries, ShardStore store) {
     this.peers = peers;
     this.primaries = primaries;
     this.store = store;

@@ -13,11 +13,11 @@ enum Route {
   LOCAL,
   /** Runs on the primary of the command's keys, which must be in one slot. */
   KEYS,
-  /** Like {@link #KEYS}, but the plain port splits the command by virtual node. */
+  /** Like {@link #KEYS}, but the plain port splits the command by shard. */
   SPLIT,
   /** Like {@link #KEYS}, but the plain port tries the keys of several slots in turn. */
   POP,
-  /** Runs on the primaries of all virtual nodes. */
+  /** Runs on the primaries of all shards. */
   DATABASE,
   /** Reads the keys of one node. In an unsharded cluster, that node is the primary. */
   NODE_DATA,

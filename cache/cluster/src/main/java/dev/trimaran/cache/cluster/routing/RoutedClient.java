@@ -199,14 +199,14 @@ abstract sealed class RoutedClient implements Outbox permits ConnectedClient, Pr
     return blocked != null;
   }
 
-  /** Appends an entry that belongs to no virtual node. The caller gives the entry its state. */
+  /** Appends an entry that belongs to no shard. The caller gives the entry its state. */
   final PendingRequest add() {
-    return add(PendingRequest.NO_VNODE, peers.now(), false);
+    return add(PendingRequest.NO_SHARD, peers.now(), false);
   }
 
   /** Appends an unsent request to the queue. */
-  final PendingRequest add(int vnode, long sinceMs, boolean writes) {
-    PendingRequest pending = new PendingRequest(vnode, sinceMs, writes);
+  final PendingRequest add(int shard, long sinceMs, boolean writes) {
+    PendingRequest pending = new PendingRequest(shard, sinceMs, writes);
     queue.add(pending);
     hasGrown |= queue.size() > INITIAL_CAPACITY;
     charge(pending, ENTRY_OVERHEAD_BYTES);
@@ -330,7 +330,7 @@ abstract sealed class RoutedClient implements Outbox permits ConnectedClient, Pr
     Outcome outcome = router.run(this, request);
     PendingRequest pending;
     if (outcome == Outcome.BLOCKED) {
-      pending = add(primary.vnode(), startedMs, writes);
+      pending = add(primary.shard(), startedMs, writes);
       block(pending, primary, spec, request);
     } else {
       Awaited awaited = router.conditions.ofReply(this, primary, spec, request, writes, before);
@@ -338,7 +338,7 @@ abstract sealed class RoutedClient implements Outbox permits ConnectedClient, Pr
         deliverStaged(writes);
         return null;
       }
-      pending = add(primary.vnode(), startedMs, writes);
+      pending = add(primary.shard(), startedMs, writes);
       pending.await(primary.epoch(), takeStaged(pending), awaited);
     }
     if (silent) {

@@ -21,7 +21,7 @@ import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.core.protocol.session.Consistency;
 import dev.trimaran.cache.core.protocol.session.Outbox;
 import dev.trimaran.cache.core.protocol.session.Session;
-import dev.trimaran.cache.core.store.VNodeStore;
+import dev.trimaran.cache.core.store.ShardStore;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,7 +57,7 @@ public final class Router implements Link.Listener {
   final Peers peers;
   final Primaries primaries;
   final Units units;
-  final VNodeStore store;
+  final ShardStore store;
   final Slots slots;
   final Consistency defaultConsistency;
   final Randomness randomness;
@@ -82,10 +82,10 @@ public final class Router implements Link.Listener {
   /** An empty list that replaces {@link #attended} during a flush. */
   private List<RoutedClient> spare = new ArrayList<>();
 
-  /** By virtual node, the time since which requests have found no primary. */
+  /** By shard, the time since which requests have found no primary. */
   private final long[] downSinceMs;
 
-  /** By virtual node, the last time at which a request found no primary, or 0 if it has one. */
+  /** By shard, the last time at which a request found no primary, or 0 if it has one. */
   private final long[] downSeenMs;
 
   /** The number of {@link Scatter} parts that have not been merged yet. */
@@ -104,7 +104,7 @@ public final class Router implements Link.Listener {
   private boolean reviewsBlocked;
 
   public Router(
-      CacheEngine engine, VNodeStore store, Peers peers, Primaries primaries, Context context) {
+      CacheEngine engine, ShardStore store, Peers peers, Primaries primaries, Context context) {
     this.engine = engine;
     this.store = store;
     this.peers = peers;
@@ -116,8 +116,8 @@ public final class Router implements Link.Listener {
     randomness = context.randomness();
     replies = context.replies();
     budget = replies.get().budget();
-    downSinceMs = new long[slots.vnodes()];
-    downSeenMs = new long[slots.vnodes()];
+    downSinceMs = new long[slots.shards()];
+    downSeenMs = new long[slots.shards()];
     conditions = new ReplyConditions(peers, primaries, store);
     edits = new TableEdits(this, context.table());
     settings = new ClusterSettings(this, context.notices());
@@ -182,23 +182,23 @@ public final class Router implements Link.Listener {
   }
 
   /** Returns the primary that the table names, which may be this node, or null if it is lost. */
-  @Nullable Peer owner(int vnode) {
-    Peer owner = peers.hasJoined() ? peers.primaryOf(vnode) : null;
+  @Nullable Peer owner(int shard) {
+    Peer owner = peers.hasJoined() ? peers.primaryOf(shard) : null;
     return owner == null || owner.isLost() ? null : owner;
   }
 
   /** Records that a request found no primary. Returns whether requests should stop waiting. */
-  boolean isDown(int vnode) {
+  boolean isDown(int shard) {
     long now = peers.now();
-    if (downSeenMs[vnode] == 0 || now - downSeenMs[vnode] > peers.rules().timeoutMs()) {
-      downSinceMs[vnode] = now;
+    if (downSeenMs[shard] == 0 || now - downSeenMs[shard] > peers.rules().timeoutMs()) {
+      downSinceMs[shard] = now;
     }
-    downSeenMs[vnode] = now;
-    return now - downSinceMs[vnode] >= peers.rules().requestTimeoutMs();
+    downSeenMs[shard] = now;
+    return now - downSinceMs[shard] >= peers.rules().requestTimeoutMs();
   }
 
-  void markUp(int vnode) {
-    downSeenMs[vnode] = 0;
+  void markUp(int shard) {
+    downSeenMs[shard] = 0;
   }
 
   void countOpenRequests(Peer peer, int change) {
@@ -261,7 +261,7 @@ public final class Router implements Link.Listener {
     reviewsBlocked = true;
   }
 
-  /** Called when this node stops being the primary of a virtual node. */
+  /** Called when this node stops being the primary of a shard. */
   public void primaryLost() {
     routed.invalidateLeases();
     reviewsBlocked = true;

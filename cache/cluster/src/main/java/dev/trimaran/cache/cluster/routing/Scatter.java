@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * One request that needs several virtual nodes or several nodes. It is sent as <i>parts</i>, whose
- * replies are merged into one. The parts are not atomic: other clients may see the effect of some
- * parts before the rest.
+ * One request that needs several shards or several nodes. It is sent as <i>parts</i>, whose replies
+ * are merged into one. The parts are not atomic: other clients may see the effect of some parts
+ * before the rest.
  *
  * <p>A command runs in rounds. Each round sends parts and then calls {@link #merge}, whose callback
  * either writes {@link #reply} or starts the next round.
@@ -84,31 +84,31 @@ final class Scatter {
     }
   }
 
-  /** Adds a part to the current round, and sends it to the primary of its virtual node. */
-  PendingRequest part(int vnode, Arguments part) {
+  /** Adds a part to the current round, and sends it to the primary of its shard. */
+  PendingRequest part(int shard, Arguments part) {
     // A part of a blocking pop only polls, so it starts with its timeout already expired.
     long sinceMs = spec.is(Flag.BLOCKING) ? client.peers.now() - POLL_MS : beganMs;
     PendingRequest pending =
-        client.forwarding.add(vnode, Replay.of(part, context), Route.mayWrite(spec), sinceMs);
+        client.forwarding.add(shard, Replay.of(part, context), Route.mayWrite(spec), sinceMs);
     pending.markSilent();
     pending.markPart();
     client.router.openParts++;
     parts.add(pending);
     if (pending.writes()) {
-      client.wroteTo(vnode);
+      client.wroteTo(shard);
     }
     if (spec.is(Flag.BLOCKING)) {
       pending.markBlocking();
     }
-    if (vnode != PendingRequest.NO_VNODE) {
+    if (shard != PendingRequest.NO_SHARD) {
       client.forwarding.send(pending);
     }
     return pending;
   }
 
   /**
-   * Ends the current round. If a virtual node answers with an error, that error is the reply.
-   * Otherwise {@code then} receives the replies to the parts.
+   * Ends the current round. If a shard answers with an error, that error is the reply. Otherwise
+   * {@code then} receives the replies to the parts.
    *
    * @param mayAskAgain whether {@code then} may start another round, which the client's later
    *     requests must not overtake
@@ -148,7 +148,7 @@ final class Scatter {
     }
     List<byte[]> replies = asked.stream().map(PendingRequest::reply).toList();
     for (int i = 0; i < asked.size(); i++) {
-      if (asked.get(i).vnode() != PendingRequest.NO_VNODE && ReplyBytes.isError(replies.get(i))) {
+      if (asked.get(i).shard() != PendingRequest.NO_SHARD && ReplyBytes.isError(replies.get(i))) {
         reply.raw(replies.get(i));
         return;
       }
@@ -165,10 +165,10 @@ final class Scatter {
   private void askNodes(Arguments ofOthers) {
     Peers peers = client.peers;
     client.forwarding.send(
-        part(PendingRequest.NO_VNODE, request), requireNonNull(peers.of(peers.self())));
+        part(PendingRequest.NO_SHARD, request), requireNonNull(peers.of(peers.self())));
     for (Peer peer : peers.all()) {
       if (!peer.isSelf() && !peer.isLost()) {
-        client.forwarding.send(part(PendingRequest.NO_VNODE, ofOthers), peer);
+        client.forwarding.send(part(PendingRequest.NO_SHARD, ofOthers), peer);
       }
     }
   }

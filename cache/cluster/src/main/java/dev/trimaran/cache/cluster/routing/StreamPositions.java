@@ -8,7 +8,7 @@ import dev.trimaran.cache.core.commands.spec.KeyPositions;
 import dev.trimaran.cache.core.commands.stream.RelativeIds;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandException;
-import dev.trimaran.cache.core.store.VNodeStore;
+import dev.trimaran.cache.core.store.ShardStore;
 import dev.trimaran.cache.core.store.packed.View;
 
 /**
@@ -38,37 +38,37 @@ final class StreamPositions {
               + " this XREAD began; read again from the last ID that you received instead of '$'");
 
   private final Peers peers;
-  private final VNodeStore store;
+  private final ShardStore store;
 
-  /** By virtual node, the current epoch and the time at which this node learned of it. */
+  /** By shard, the current epoch and the time at which this node learned of it. */
   private final int[] epochs;
 
   private final long[] epochSinceMs;
 
-  StreamPositions(Peers peers, VNodeStore store) {
+  StreamPositions(Peers peers, ShardStore store) {
     this.peers = peers;
     this.store = store;
-    epochs = new int[store.slots().vnodes()];
+    epochs = new int[store.slots().shards()];
     epochSinceMs = new long[epochs.length];
   }
 
   void tableChanged() {
-    for (int vnode = 0; vnode < epochs.length; vnode++) {
-      int epoch = peers.table().row(vnode).epoch();
-      if (epochs[vnode] != epoch) {
-        epochs[vnode] = epoch;
-        epochSinceMs[vnode] = peers.now();
+    for (int shard = 0; shard < epochs.length; shard++) {
+      int epoch = peers.table().row(shard).epoch();
+      if (epochs[shard] != epoch) {
+        epochs[shard] = epoch;
+        epochSinceMs[shard] = peers.now();
       }
     }
   }
 
   /** Returns whether a request with {@code $} is running too late; see rule 5. */
   boolean isOvertaken(PendingRequest pending, CommandSpec spec, Arguments request, int database) {
-    int vnode = pending.vnode();
-    return pending.sinceMs() < epochSinceMs[vnode]
+    int shard = pending.shard();
+    return pending.sinceMs() < epochSinceMs[shard]
         && KeyPositions.of(spec, request).stream()
             .mapToLong(key -> store.version(database, new View().of(request, key.index())))
-            .anyMatch(version -> Version.epoch(version) == epochs[vnode]);
+            .anyMatch(version -> Version.epoch(version) == epochs[shard]);
   }
 
   /** Returns whether a request is a blocking {@code XREAD} that contains {@code $}. */

@@ -12,12 +12,12 @@
  *
  * <p>A client starts its next request while earlier replies are waiting, and the replies are sent
  * in request order. Each forwarded request names an epoch, and a primary runs only requests of its
- * own epoch. When a virtual node moves, the requests that the old primary returns have therefore
- * changed nothing, and are sent again in their original order.
+ * own epoch. When a shard moves, the requests that the old primary returns have therefore changed
+ * nothing, and are sent again in their original order.
  *
  * <p>A request that is sent again must mean what it meant the first time. {@code Forwarding.resend}
  * lists the general rules. {@code StreamPositions} covers {@code XREAD ... $}, {@code
- * ScriptExchange} covers {@code EVALSHA}, and {@code WrittenVNodes} covers {@code WAIT}.
+ * ScriptExchange} covers {@code EVALSHA}, and {@code WrittenShards} covers {@code WAIT}.
  *
  * <p>See docs/internals/cache-cluster.md.
  */

@@ -7,8 +7,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Decides which nodes should store each virtual node. Virtual nodes have equal size and are
- * assigned explicitly, as in strategy 3 of Dynamo (DeCandia et al., SOSP 2007, section 6.2).
+ * Decides which nodes should store each shard. Shards have equal size and are assigned explicitly,
+ * as in strategy 3 of Dynamo (DeCandia et al., SOSP 2007, section 6.2).
  *
  * <p>Each plan is derived from the previous plan, so that little data moves:
  *
@@ -36,8 +36,7 @@ public final class Allocator {
    * @param before the previous plan; a list may be empty, or name nodes that have left
    * @param nodes the nodes that should store data, with unique names
    * @param copies the replication factor, which includes the primary
-   * @return for each virtual node, {@code min(copies, nodes)} names with the preferred primary
-   *     first
+   * @return for each shard, {@code min(copies, nodes)} names with the preferred primary first
    */
   public static List<List<String>> plan(
       List<List<String>> before, Collection<NodeFacts> nodes, int copies) {
@@ -71,7 +70,7 @@ public final class Allocator {
     return draft.names();
   }
 
-  /** Moves a replica to a node that does not store that virtual node. */
+  /** Moves a replica to a node that does not store that shard. */
   private static class Replicas implements Levelling.Load {
 
     final DraftPlan draft;
@@ -86,30 +85,30 @@ public final class Allocator {
     }
 
     @Override
-    public boolean mayPass(int vnode, int place, int receiver) {
-      return draft.fits(vnode, place, receiver);
+    public boolean mayPass(int shard, int place, int receiver) {
+      return draft.fits(shard, place, receiver);
     }
 
     /** The factors are chosen so that each term outweighs all terms after it. */
     @Override
-    public int score(int vnode, int place, int receiver) {
-      int donor = draft.nodeAt(vnode, place);
-      return 54 * savedTransfers(vnode, place, receiver)
+    public int score(int shard, int place, int receiver) {
+      int donor = draft.nodeAt(shard, place);
+      return 54 * savedTransfers(shard, place, receiver)
           + (place > 0 ? 27 : 0)
-          + 9 * draft.neighborsAlike(vnode, place, receiver)
-          + 3 * draft.neighborsHeld(vnode, receiver)
-          - draft.neighborsHeld(vnode, donor);
+          + 9 * draft.neighborsAlike(shard, place, receiver)
+          + 3 * draft.neighborsHeld(shard, receiver)
+          - draft.neighborsHeld(shard, donor);
     }
 
     /** Returns 1 if the move saves a data transfer, -1 if it causes one, and otherwise 0. */
-    int savedTransfers(int vnode, int place, int receiver) {
-      return (draft.hasData(vnode, receiver) ? 1 : 0)
-          - (draft.hasData(vnode, draft.nodeAt(vnode, place)) ? 1 : 0);
+    int savedTransfers(int shard, int place, int receiver) {
+      return (draft.hasData(shard, receiver) ? 1 : 0)
+          - (draft.hasData(shard, draft.nodeAt(shard, place)) ? 1 : 0);
     }
 
     @Override
-    public void pass(int vnode, int place, int receiver) {
-      draft.put(vnode, place, receiver);
+    public void pass(int shard, int place, int receiver) {
+      draft.put(shard, place, receiver);
     }
   }
 
@@ -124,8 +123,8 @@ public final class Allocator {
     }
 
     @Override
-    public boolean mayPass(int vnode, int place, int receiver) {
-      return savedTransfers(vnode, place, receiver) >= 0 && super.mayPass(vnode, place, receiver);
+    public boolean mayPass(int shard, int place, int receiver) {
+      return savedTransfers(shard, place, receiver) >= 0 && super.mayPass(shard, place, receiver);
     }
   }
 
@@ -138,24 +137,24 @@ public final class Allocator {
     }
 
     @Override
-    public boolean mayPass(int vnode, int place, int receiver) {
-      return place == 0 && draft.placeOf(vnode, receiver) > 0;
+    public boolean mayPass(int shard, int place, int receiver) {
+      return place == 0 && draft.placeOf(shard, receiver) > 0;
     }
 
     /** Minimizes the number of handovers first, and then the number of ranges in CLUSTER SLOTS. */
     @Override
-    public int score(int vnode, int place, int receiver) {
-      int donor = draft.nodeAt(vnode, 0);
+    public int score(int shard, int place, int receiver) {
+      int donor = draft.nodeAt(shard, 0);
       int savedHandovers =
-          (draft.wasPrimary(vnode, receiver) ? 1 : 0) - (draft.wasPrimary(vnode, donor) ? 1 : 0);
+          (draft.wasPrimary(shard, receiver) ? 1 : 0) - (draft.wasPrimary(shard, donor) ? 1 : 0);
       return 5 * savedHandovers
-          + draft.neighborsLed(vnode, receiver)
-          - draft.neighborsLed(vnode, donor);
+          + draft.neighborsLed(shard, receiver)
+          - draft.neighborsLed(shard, donor);
     }
 
     @Override
-    public void pass(int vnode, int place, int receiver) {
-      draft.makePrimary(vnode, receiver);
+    public void pass(int shard, int place, int receiver) {
+      draft.makePrimary(shard, receiver);
     }
   }
 }

@@ -43,11 +43,11 @@ public enum ClusterBug {
   NO_CHANGE_DOES_NOT_WAIT,
   /** A primary's lease starts when it reads the answer to a probe, not when it sent the probe. */
   LEASE_FROM_THE_ANSWER,
-  /** A virtual node reopens while an unreachable in-sync replica may still be serving. */
+  /** A shard reopens while an unreachable in-sync replica may still be serving. */
   OPENED_WHILE_SILENT,
   /** A starting node serves clients before it has the users and the password of its cluster. */
   SERVES_BEFORE_USERS_ARE_KNOWN,
-  /** A virtual node reopens after a timeout although an absent node may have its only copy. */
+  /** A shard reopens after a timeout although an absent node may have its only copy. */
   ONLY_COPY_GIVEN_UP,
   /** One in-sync replica that kept running counts as up to date, even if the set has three. */
   ONE_SURVIVOR_IS_ENOUGH,

@@ -9,7 +9,7 @@ import java.util.Map;
 
 /**
  * A mutable plan on which the {@link Allocator} works. Nodes are numbered in the order of their
- * names. Each virtual node has one <em>place</em> for each replica, and place 0 is the primary.
+ * names. Each shard has one <em>place</em> for each replica, and place 0 is the primary.
  */
 final class DraftPlan {
 
@@ -21,17 +21,15 @@ final class DraftPlan {
   /** For each node, the number of the first node in its zone. */
   private final int[] zones;
 
-  /**
-   * How many replicas of a virtual node may share a zone with another; 0 if there are enough zones.
-   */
+  /** How many replicas of a shard may share a zone with another; 0 if there are enough zones. */
   private final int allowedRepeats;
 
   private final int totalWeight;
 
-  /** For each virtual node, the remaining nodes that stored it in the previous plan. */
+  /** For each shard, the remaining nodes that stored it in the previous plan. */
   private final int[][] earlier;
 
-  /** The node at each place of each virtual node. No node has two places of one virtual node. */
+  /** The node at each place of each shard. No node has two places of one shard. */
   private final int[][] assigned;
 
   /** For each node, the number of replicas that it has in {@link #assigned}. */
@@ -57,9 +55,9 @@ final class DraftPlan {
     totalWeight = nodes.stream().mapToInt(NodeFacts::weight).sum();
     earlier = new int[before.size()][];
     assigned = new int[before.size()][places];
-    for (int vnode = 0; vnode < assigned.length; vnode++) {
-      earlier[vnode] = numbered(before.get(vnode), numbers);
-      Arrays.fill(assigned[vnode], NONE);
+    for (int shard = 0; shard < assigned.length; shard++) {
+      earlier[shard] = numbered(before.get(shard), numbers);
+      Arrays.fill(assigned[shard], NONE);
     }
     replicas = new int[zones.length];
     primaries = new int[zones.length];
@@ -72,7 +70,7 @@ final class DraftPlan {
         .toArray();
   }
 
-  /** Assigns the only virtual node to its previous nodes, then to other zones, then to any node. */
+  /** Assigns the only shard to its previous nodes, then to other zones, then to any node. */
   void fillByName() {
     for (int node : earlier[0]) {
       append(0, node);
@@ -93,18 +91,18 @@ final class DraftPlan {
    * Assigns all places, first to previous nodes as the zones allow, then to the least loaded nodes.
    */
   void fillByShare() {
-    for (int vnode = 0; vnode < vnodes(); vnode++) {
-      for (int node : earlier[vnode]) {
-        int open = placeOf(vnode, NONE);
-        if (open != NONE && fits(vnode, open, node)) {
-          put(vnode, open, node);
+    for (int shard = 0; shard < shards(); shard++) {
+      for (int node : earlier[shard]) {
+        int open = placeOf(shard, NONE);
+        if (open != NONE && fits(shard, open, node)) {
+          put(shard, open, node);
         }
       }
     }
-    for (int vnode = 0; vnode < vnodes(); vnode++) {
+    for (int shard = 0; shard < shards(); shard++) {
       for (int place = 0; place < places(); place++) {
-        if (assigned[vnode][place] == NONE) {
-          put(vnode, place, bestNodeFor(vnode, place));
+        if (assigned[shard][place] == NONE) {
+          put(shard, place, bestNodeFor(shard, place));
         }
       }
     }
@@ -114,14 +112,14 @@ final class DraftPlan {
    * Returns the least loaded eligible node, preferring one with an adjacent range and spare
    * capacity.
    */
-  private int bestNodeFor(int vnode, int place) {
+  private int bestNodeFor(int shard, int place) {
     int best = NONE;
     boolean bestExtends = false;
     for (int node = 0; node < nodes(); node++) {
-      if (fits(vnode, place, node)) {
+      if (fits(shard, place, node)) {
         boolean hasRoom =
-            (replicas[node] + 1L) * totalWeight <= (long) vnodes() * places() * weight(node);
-        boolean extendsRun = hasRoom && neighborsHeld(vnode, node) > 0;
+            (replicas[node] + 1L) * totalWeight <= (long) shards() * places() * weight(node);
+        boolean extendsRun = hasRoom && neighborsHeld(shard, node) > 0;
         if (best == NONE || (extendsRun == bestExtends ? isEmptier(node, best) : extendsRun)) {
           best = node;
           bestExtends = extendsRun;
@@ -135,18 +133,18 @@ final class DraftPlan {
     return (2 * replicas[node] + 1) * weight(other) < (2 * replicas[other] + 1) * weight(node);
   }
 
-  private void append(int vnode, int node) {
-    int open = placeOf(vnode, NONE);
-    if (open != NONE && placeOf(vnode, node) == NONE) {
-      put(vnode, open, node);
+  private void append(int shard, int node) {
+    int open = placeOf(shard, NONE);
+    if (open != NONE && placeOf(shard, node) == NONE) {
+      put(shard, open, node);
     }
   }
 
   /**
    * Returns whether a node may take a place without duplicating a node or, if avoidable, a zone.
    */
-  boolean fits(int vnode, int place, int node) {
-    int[] row = assigned[vnode];
+  boolean fits(int shard, int place, int node) {
+    int[] row = assigned[shard];
     int repeats = 0;
     for (int i = 0; i < row.length; i++) {
       if (row[i] == node) {
@@ -165,29 +163,29 @@ final class DraftPlan {
   }
 
   /** Assigns a place to a node, replacing the current node if there is one. */
-  void put(int vnode, int place, int node) {
+  void put(int shard, int place, int node) {
     int led = place == 0 ? 1 : 0;
-    int current = assigned[vnode][place];
+    int current = assigned[shard][place];
     if (current != NONE) {
       replicas[current]--;
       primaries[current] -= led;
     }
-    assigned[vnode][place] = node;
+    assigned[shard][place] = node;
     replicas[node]++;
     primaries[node] += led;
   }
 
   /** Swaps the places of a replica and the primary. */
-  void makePrimary(int vnode, int node) {
-    put(vnode, placeOf(vnode, node), assigned[vnode][0]);
-    put(vnode, 0, node);
+  void makePrimary(int shard, int node) {
+    put(shard, placeOf(shard, node), assigned[shard][0]);
+    put(shard, 0, node);
   }
 
   int nodes() {
     return zones.length;
   }
 
-  int vnodes() {
+  int shards() {
     return assigned.length;
   }
 
@@ -207,50 +205,50 @@ final class DraftPlan {
     return primaries[node];
   }
 
-  int nodeAt(int vnode, int place) {
-    return assigned[vnode][place];
+  int nodeAt(int shard, int place) {
+    return assigned[shard][place];
   }
 
   /** Returns the place of a node, or {@link #NONE}. */
-  int placeOf(int vnode, int node) {
-    return indexOf(assigned[vnode], node);
+  int placeOf(int shard, int node) {
+    return indexOf(assigned[shard], node);
   }
 
-  /** Returns whether the previous plan assigned this virtual node to the node. */
-  boolean hasData(int vnode, int node) {
-    return indexOf(earlier[vnode], node) != NONE;
+  /** Returns whether the previous plan assigned this shard to the node. */
+  boolean hasData(int shard, int node) {
+    return indexOf(earlier[shard], node) != NONE;
   }
 
   /**
    * Returns whether the node was the primary in the previous plan, or succeeds one that has left.
    */
-  boolean wasPrimary(int vnode, int node) {
-    return indexOf(earlier[vnode], node) == 0;
+  boolean wasPrimary(int shard, int node) {
+    return indexOf(earlier[shard], node) == 0;
   }
 
-  /** Returns how many of the two adjacent virtual nodes a node stores. */
-  int neighborsHeld(int vnode, int node) {
-    return (vnode > 0 && placeOf(vnode - 1, node) != NONE ? 1 : 0)
-        + (vnode + 1 < vnodes() && placeOf(vnode + 1, node) != NONE ? 1 : 0);
+  /** Returns how many of the two adjacent shards a node stores. */
+  int neighborsHeld(int shard, int node) {
+    return (shard > 0 && placeOf(shard - 1, node) != NONE ? 1 : 0)
+        + (shard + 1 < shards() && placeOf(shard + 1, node) != NONE ? 1 : 0);
   }
 
-  /** Returns how many of the two adjacent virtual nodes would have the same nodes after a move. */
-  int neighborsAlike(int vnode, int place, int receiver) {
+  /** Returns how many of the two adjacent shards would have the same nodes after a move. */
+  int neighborsAlike(int shard, int place, int receiver) {
     int alike = 0;
-    for (int adjacent = vnode - 1; adjacent <= vnode + 1; adjacent += 2) {
-      boolean same = adjacent >= 0 && adjacent < vnodes();
+    for (int adjacent = shard - 1; adjacent <= shard + 1; adjacent += 2) {
+      boolean same = adjacent >= 0 && adjacent < shards();
       for (int i = 0; same && i < places(); i++) {
-        same = placeOf(adjacent, i == place ? receiver : assigned[vnode][i]) != NONE;
+        same = placeOf(adjacent, i == place ? receiver : assigned[shard][i]) != NONE;
       }
       alike += same ? 1 : 0;
     }
     return alike;
   }
 
-  /** Returns how many of the two adjacent virtual nodes have this node as their primary. */
-  int neighborsLed(int vnode, int node) {
-    return (vnode > 0 && assigned[vnode - 1][0] == node ? 1 : 0)
-        + (vnode + 1 < vnodes() && assigned[vnode + 1][0] == node ? 1 : 0);
+  /** Returns how many of the two adjacent shards have this node as their primary. */
+  int neighborsLed(int shard, int node) {
+    return (shard > 0 && assigned[shard - 1][0] == node ? 1 : 0)
+        + (shard + 1 < shards() && assigned[shard + 1][0] == node ? 1 : 0);
   }
 
   private static int indexOf(int[] row, int node) {

@@ -12,12 +12,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and updates the table definitions that protect the only copy of a virtual node.
+ * Reads and updates the table definitions that protect the only copy of a shard.
  *
  * <pre>
  *   user failover MARK             the incarnations that have a {@link Mark}, as in "#4 7"
  *   user failover minimum          the min-copies of each incarnation, as in "#4:1 7:2"
- *   user failover abandoned NODE   where the cluster continued without NODE: "#VNODE:EPOCH:VERSION ..."
+ *   user failover abandoned NODE   where the cluster continued without NODE: "#SHARD:EPOCH:VERSION ..."
  * </pre>
  *
  * <p>Release 0.2.0 reads a definition that starts with {@code user} as a line of an ACL file, where
@@ -58,10 +58,10 @@ public final class FailoverRecords {
   }
 
   /**
-   * States that a virtual node began an epoch from the given version, or from 0 if it began empty.
-   * Later writes of earlier epochs are not part of the cluster's data.
+   * States that a shard began an epoch from the given version, or from 0 if it began empty. Later
+   * writes of earlier epochs are not part of the cluster's data.
    */
-  public record Abandoned(int vnode, int epoch, long version) {
+  public record Abandoned(int shard, int epoch, long version) {
 
     /** Returns whether a replica with this last version has writes that the cluster gave up. */
     public boolean covers(long last) {
@@ -69,11 +69,11 @@ public final class FailoverRecords {
     }
 
     private boolean includes(Abandoned other) {
-      return vnode == other.vnode && epoch >= other.epoch && version <= other.version;
+      return shard == other.shard && epoch >= other.epoch && version <= other.version;
     }
 
     private Abandoned merge(Abandoned other) {
-      return new Abandoned(vnode, Math.max(epoch, other.epoch), Math.min(version, other.version));
+      return new Abandoned(shard, Math.max(epoch, other.epoch), Math.min(version, other.version));
     }
   }
 
@@ -139,8 +139,8 @@ public final class FailoverRecords {
       for (Abandoned entry : entries) {
         Abandoned next = entry;
         for (Abandoned old : all) {
-          // An absent node gains no writes, so one entry for each virtual node is enough for it.
-          next = old.vnode() == entry.vnode() && !node.equals(ANY_NODE) ? next.merge(old) : next;
+          // An absent node gains no writes, so one entry for each shard is enough for it.
+          next = old.shard() == entry.shard() && !node.equals(ANY_NODE) ? next.merge(old) : next;
         }
         if (!all.contains(next)) {
           all.removeIf(next::includes);
@@ -171,7 +171,7 @@ public final class FailoverRecords {
 
   private static String text(Collection<Abandoned> entries) {
     return entries.stream()
-        .map(entry -> entry.vnode() + ":" + entry.epoch() + ":" + entry.version())
+        .map(entry -> entry.shard() + ":" + entry.epoch() + ":" + entry.version())
         .collect(Collectors.joining(" "));
   }
 

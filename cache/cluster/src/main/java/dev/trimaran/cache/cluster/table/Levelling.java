@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.Queue;
 
 /**
- * Moves load from the most loaded nodes to the least loaded nodes, one virtual node at a time.
+ * Moves load from the most loaded nodes to the least loaded nodes, one shard at a time.
  *
  * <p>Each step lowers the sum of {@code load * load / weight} over all nodes. The algorithm
  * therefore terminates, with shares proportional to the weights and rounded by the Sainte-Laguë
@@ -24,12 +24,12 @@ final class Levelling {
     int of(int node);
 
     /** Returns whether the node at a place may pass one unit of load to the receiver. */
-    boolean mayPass(int vnode, int place, int receiver);
+    boolean mayPass(int shard, int place, int receiver);
 
     /** Scores a move. Among moves that improve the balance equally, the highest score wins. */
-    int score(int vnode, int place, int receiver);
+    int score(int shard, int place, int receiver);
 
-    void pass(int vnode, int place, int receiver);
+    void pass(int shard, int place, int receiver);
   }
 
   private final DraftPlan draft;
@@ -113,19 +113,19 @@ final class Levelling {
    * @param from the donor, or {@code NONE} for the most loaded node that has load to spare
    */
   private boolean passOne(int from, int receiver) {
-    int bestVnode = NONE;
+    int bestShard = NONE;
     int bestPlace = NONE;
     int bestDonor = NONE;
     int bestScore = 0;
-    for (int vnode = 0; vnode < draft.vnodes(); vnode++) {
+    for (int shard = 0; shard < draft.shards(); shard++) {
       for (int place = 0; place < draft.places(); place++) {
-        int donor = draft.nodeAt(vnode, place);
+        int donor = draft.nodeAt(shard, place);
         int fuller = bestDonor == NONE ? 1 : compare(donor, -1, bestDonor, -1);
         boolean gives = fuller >= 0 && (from == NONE ? shouldGive(donor, receiver) : donor == from);
-        if (gives && open[donor] && load.mayPass(vnode, place, receiver)) {
-          int score = load.score(vnode, place, receiver);
+        if (gives && open[donor] && load.mayPass(shard, place, receiver)) {
+          int score = load.score(shard, place, receiver);
           if (fuller > 0 || score > bestScore) {
-            bestVnode = vnode;
+            bestShard = shard;
             bestPlace = place;
             bestDonor = donor;
             bestScore = score;
@@ -134,7 +134,7 @@ final class Levelling {
       }
     }
     if (bestDonor != NONE) {
-      load.pass(bestVnode, bestPlace, receiver);
+      load.pass(bestShard, bestPlace, receiver);
     }
     return bestDonor != NONE;
   }
@@ -168,10 +168,10 @@ final class Levelling {
   }
 
   private void reachDonorsOf(int receiver, int[] givesTo, Queue<Integer> reached) {
-    for (int vnode = 0; vnode < draft.vnodes(); vnode++) {
+    for (int shard = 0; shard < draft.shards(); shard++) {
       for (int place = 0; place < draft.places(); place++) {
-        int donor = draft.nodeAt(vnode, place);
-        if (open[donor] && givesTo[donor] == NONE && load.mayPass(vnode, place, receiver)) {
+        int donor = draft.nodeAt(shard, place);
+        if (open[donor] && givesTo[donor] == NONE && load.mayPass(shard, place, receiver)) {
           givesTo[donor] = receiver;
           reached.add(donor);
         }

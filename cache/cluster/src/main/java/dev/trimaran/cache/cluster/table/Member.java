@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Member(String node, int run) {
 
-  /** The primary of a virtual node that never had one. */
+  /** The primary of a shard that never had one. */
   public static final Member NOBODY = new Member("", 0);
 
   // Every tick compares members for each shard, and a record's generated methods are slow until the

@@ -9,13 +9,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The nodes of a cluster and the assignment of virtual nodes to them. A table is immutable.
+ * The nodes of a cluster and the assignment of shards to them. A table is immutable.
  *
  * @param version increases with each command that changes anything
  * @param id a random number that identifies the cluster; 0 until the first node has joined
  * @param lastRun the highest incarnation number assigned so far
- * @param rows the row of each virtual node
- * @param plan for each virtual node, the nodes that should store it, with the primary first
+ * @param rows the row of each shard
+ * @param plan for each shard, the nodes that should store it, with the primary first
  * @param definitions cluster-wide state other than keys, such as users and function libraries
  */
 public record OwnershipTable(
@@ -41,18 +41,18 @@ public record OwnershipTable(
         shape,
         0,
         Collections.emptySortedMap(),
-        Collections.nCopies(shape.vnodes(), Row.FIRST),
-        new Numbered<>(0, Collections.nCopies(shape.vnodes(), List.of())),
+        Collections.nCopies(shape.shards(), Row.FIRST),
+        new Numbered<>(0, Collections.nCopies(shape.shards(), List.of())),
         new Numbered<>(0, Collections.emptySortedMap()));
   }
 
-  public Row row(int vnode) {
-    return rows.get(vnode);
+  public Row row(int shard) {
+    return rows.get(shard);
   }
 
-  /** Returns the nodes that should store a virtual node, with the preferred primary first. */
-  public List<String> planned(int vnode) {
-    return plan.value().get(vnode);
+  /** Returns the nodes that should store a shard, with the preferred primary first. */
+  public List<String> planned(int shard) {
+    return plan.value().get(shard);
   }
 
   /** Returns a member's node, or null if the node has restarted or was declared lost. */
@@ -63,7 +63,7 @@ public record OwnershipTable(
         : null;
   }
 
-  /** Returns whether a member is in the in-sync replica set of any virtual node. */
+  /** Returns whether a member is in the in-sync replica set of any shard. */
   public boolean isInAnySet(Member member) {
     return rows.stream().anyMatch(row -> row.inSync().contains(member));
   }
@@ -160,9 +160,9 @@ public record OwnershipTable(
 
   private OwnershipTable setRows(SortedMap<Integer, Row> changes) {
     List<Row> next = new ArrayList<>(rows);
-    changes.forEach((vnode, row) -> {
-      if (vnode < next.size() && row.version() == next.get(vnode).version() + 1) {
-        next.set(vnode, row);
+    changes.forEach((shard, row) -> {
+      if (shard < next.size() && row.version() == next.get(shard).version() + 1) {
+        next.set(shard, row);
       }
     });
     return next.equals(rows)

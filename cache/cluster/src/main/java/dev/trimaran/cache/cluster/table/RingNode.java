@@ -27,7 +27,7 @@ public record RingNode(NodeFacts facts, int run, long nonce, State state) {
     return new Member(facts.name(), run);
   }
 
-  /** Returns whether the plan should assign virtual nodes to this node. */
+  /** Returns whether the plan should assign shards to this node. */
   public boolean hasShare() {
     return state == State.ACTIVE || state == State.STOPPING;
   }

@@ -5,7 +5,7 @@ import dev.trimaran.cache.core.model.Slots;
 
 /**
  * The stored settings of a cluster. The first node sets them, and all other nodes must use the same
- * number of virtual nodes. Only the replication factor can be changed later.
+ * number of shards. Only the replication factor can be changed later.
  *
  * @param copies the replication factor, which includes the primary
  * @param founders the number of nodes that the cluster waits for while it forms
@@ -20,7 +20,7 @@ public record RingShape(Slots slots, int copies, int founders) {
         "the replication factor must be between 1 and 7, but is " + copies);
   }
 
-  public int vnodes() {
-    return slots.vnodes();
+  public int shards() {
+    return slots.shards();
   }
 }

@@ -4,7 +4,7 @@ import dev.trimaran.base.Checks;
 import java.util.List;
 
 /**
- * The primary and the in-sync replica set of one virtual node.
+ * The primary and the in-sync replica set of one shard.
  *
  * @param version increases with each change of this row
  * @param epoch increases whenever a primary is appointed; 0 before the first primary

@@ -177,7 +177,7 @@ public final class TableCodec {
   }
 
   private static void shape(Encoder out, RingShape shape) {
-    out.varint(shape.vnodes()).varint(shape.copies()).varint(shape.founders());
+    out.varint(shape.shards()).varint(shape.copies()).varint(shape.founders());
   }
 
   private static RingShape shape(Decoder in) throws DecodeException {

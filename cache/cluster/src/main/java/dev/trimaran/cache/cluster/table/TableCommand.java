@@ -15,7 +15,7 @@ public sealed interface TableCommand {
   record Join(NodeFacts facts, long nonce, int previousRun, RingShape shape)
       implements TableCommand {}
 
-  /** Replaces rows by virtual node. Each row is accepted only if it has the next row version. */
+  /** Replaces rows by shard. Each row is accepted only if it has the next row version. */
   record SetRows(SortedMap<Integer, Row> rows) implements TableCommand {}
 
   /** Sets the state of a node, unless the node has restarted since. */
@@ -25,7 +25,7 @@ public sealed interface TableCommand {
   record Forget(Member member) implements TableCommand {}
 
   /**
-   * Sets the nodes that should store each virtual node.
+   * Sets the nodes that should store each shard.
    *
    * @param previous must equal the number of the current plan, or the command is ignored
    */

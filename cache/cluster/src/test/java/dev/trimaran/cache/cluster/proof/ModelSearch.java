@@ -4,7 +4,7 @@ import dev.trimaran.base.port.Randomness;
 import dev.trimaran.base.random.SeededRandomness;
 import dev.trimaran.cache.cluster.proof.ModelInvariants.Violation;
 import dev.trimaran.cache.cluster.proof.ModelSteps.Step;
-import dev.trimaran.cache.cluster.proof.VNodeModel.Rule;
+import dev.trimaran.cache.cluster.proof.ShardModel.Rule;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,7 +37,7 @@ final class ModelSearch {
   private ModelSearch() {}
 
   /** Visits all states breadth first, so the first violation has the shortest trace. */
-  static Outcome exhaustive(VNodeModel model, List<String> opening) {
+  static Outcome exhaustive(ShardModel model, List<String> opening) {
     ModelState start = model.after(opening);
     Map<ModelState, ModelState> cameFrom = new HashMap<>();
     cameFrom.put(start, start);
@@ -45,7 +45,7 @@ final class ModelSearch {
     open.add(start);
     while (!open.isEmpty()) {
       ModelState state = open.remove();
-      for (Step step : model.steps(state, VNodeModel.RULES)) {
+      for (Step step : model.steps(state, ShardModel.RULES)) {
         if (cameFrom.putIfAbsent(step.next(), state) == null) {
           Optional<Violation> violation = ModelInvariants.violation(step.next());
           if (violation.isPresent()) {
@@ -61,13 +61,13 @@ final class ModelSearch {
   }
 
   private static List<String> storyOf(
-      VNodeModel model, ModelState end, Map<ModelState, ModelState> cameFrom) {
+      ShardModel model, ModelState end, Map<ModelState, ModelState> cameFrom) {
     List<String> backwards = new ArrayList<>();
     ModelState state = end;
     for (ModelState before = cameFrom.get(state);
         before != null && !before.equals(state);
         before = cameFrom.get(state)) {
-      for (Step step : model.steps(before, VNodeModel.RULES)) {
+      for (Step step : model.steps(before, ShardModel.RULES)) {
         if (step.next().equals(state)) {
           backwards.add(step.sentence().get());
           break;
@@ -84,10 +84,10 @@ final class ModelSearch {
    *
    * @param taken receives the rule of each step
    */
-  static Outcome random(VNodeModel model, long seed, int tries, Consumer<Rule> taken) {
+  static Outcome random(ShardModel model, long seed, int tries, Consumer<Rule> taken) {
     Randomness random = new SeededRandomness(seed);
     List<Rule> lots = new ArrayList<>();
-    for (Rule rule : VNodeModel.RULES) {
+    for (Rule rule : ShardModel.RULES) {
       lots.addAll(Collections.nCopies(rule.weight << (2 * random.nextInt(3)), rule));
     }
     List<Step> trace = new ArrayList<>();
@@ -110,7 +110,7 @@ final class ModelSearch {
   }
 
   /** Shrinks a trace by removing steps while it stays valid and still ends in a violation. */
-  private static List<String> shortened(VNodeModel model, List<String> trace) {
+  private static List<String> shortened(ShardModel model, List<String> trace) {
     List<String> best = trace;
     for (int i = best.size() - 1; i >= 0; i--) {
       List<String> shorter = new ArrayList<>(best);

@@ -17,9 +17,9 @@ final class ModelSteps {
 
   final ModelState state;
   final List<Step> found = new ArrayList<>();
-  private final VNodeModel model;
+  private final ShardModel model;
 
-  ModelSteps(VNodeModel model, ModelState state) {
+  ModelSteps(ShardModel model, ModelState state) {
     this.model = model;
     this.state = state;
   }

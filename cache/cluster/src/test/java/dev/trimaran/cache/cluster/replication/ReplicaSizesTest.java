@@ -31,7 +31,7 @@ final class ReplicaSizesTest {
           new NoListener(),
           () -> 1,
           new SeededRandomness(1));
-  private final ReplicaSizes sizes = new ReplicaSizes(store.vnodes());
+  private final ReplicaSizes sizes = new ReplicaSizes(store.shards());
 
   private void fill(int valueBytes) {
     StringValue value = new StringValue().of(new byte[valueBytes], 0, valueBytes);
@@ -43,7 +43,7 @@ final class ReplicaSizesTest {
 
   private long shardsAbove(int bytesPerKey, long nowMs) {
     return IntStream.range(0, Slots.SHARDED)
-        .filter(shard -> sizes.bytes(shard, nowMs) > bytesPerKey * store.vnodes().count(shard))
+        .filter(shard -> sizes.bytes(shard, nowMs) > bytesPerKey * store.shards().count(shard))
         .count();
   }
 

@@ -3,16 +3,16 @@ package dev.trimaran.cache.core.model;
 import dev.trimaran.base.Checks;
 
 /**
- * The slots of Redis Cluster, and their division into virtual nodes of equal size.
+ * The slots of Redis Cluster, and their division into shards of equal size.
  *
- * @param vnodes 1 for an unsharded cluster, or {@link #SHARDED} for a sharded one; simulations use
+ * @param shards 1 for an unsharded cluster, or {@link #SHARDED} for a sharded one; simulations use
  *     fewer
  */
-public record Slots(int vnodes) {
+public record Slots(int shards) {
 
   public static final int COUNT = 16_384;
 
-  /** The number of virtual nodes of a sharded cluster. */
+  /** The number of shards of a sharded cluster. */
   public static final int SHARDED = 256;
 
   private static final int POLYNOMIAL = 0x1021;
@@ -20,8 +20,8 @@ public record Slots(int vnodes) {
 
   public Slots {
     Checks.argument(
-        Integer.bitCount(vnodes) == 1 && vnodes > 0 && vnodes <= SHARDED,
-        "the number of shards must be a power of two up to 256, but is " + vnodes);
+        Integer.bitCount(shards) == 1 && shards > 0 && shards <= SHARDED,
+        "the number of shards must be a power of two up to 256, but is " + shards);
   }
 
   private static char[] table() {
@@ -73,27 +73,27 @@ public record Slots(int vnodes) {
   }
 
   public boolean isSharded() {
-    return vnodes > 1;
+    return shards > 1;
   }
 
-  /** Returns the number of slots in each virtual node. */
+  /** Returns the number of slots in each shard. */
   public int width() {
-    return COUNT / vnodes;
+    return COUNT / shards;
   }
 
-  public int vnode(int slot) {
-    return slot * vnodes / COUNT;
+  public int shard(int slot) {
+    return slot * shards / COUNT;
   }
 
-  public int vnode(byte[] key, int offset, int length) {
-    return vnodes == 1 ? 0 : of(key, offset, length) * vnodes / COUNT;
+  public int shard(byte[] key, int offset, int length) {
+    return shards == 1 ? 0 : of(key, offset, length) * shards / COUNT;
   }
 
-  public int firstSlot(int vnode) {
-    return vnode * width();
+  public int firstSlot(int shard) {
+    return shard * width();
   }
 
-  public int lastSlot(int vnode) {
-    return firstSlot(vnode + 1) - 1;
+  public int lastSlot(int shard) {
+    return firstSlot(shard + 1) - 1;
   }
 }

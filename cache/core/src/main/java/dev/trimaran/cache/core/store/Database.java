@@ -369,14 +369,14 @@ final class Database implements Keyspace {
 
   /** The nodes of a cluster use one of two seeds, so one bit of a cursor identifies its seed. */
   private long scanInCluster(long cursor, int count, Visitor visitor) {
-    long mark = state.hasPrivateSeed ? VNodeStore.PRIVATE_SEED_CURSOR : 0;
-    boolean isOwn = (cursor & VNodeStore.PRIVATE_SEED_CURSOR) == mark;
-    long next = scan(isOwn ? cursor & ~mark : startOfVnode(cursor), count, visitor);
-    return next == startOfVnode(next) ? next : next | mark;
+    long mark = state.hasPrivateSeed ? ShardStore.PRIVATE_SEED_CURSOR : 0;
+    boolean isOwn = (cursor & ShardStore.PRIVATE_SEED_CURSOR) == mark;
+    long next = scan(isOwn ? cursor & ~mark : startOfShard(cursor), count, visitor);
+    return next == startOfShard(next) ? next : next | mark;
   }
 
-  private long startOfVnode(long cursor) {
-    return state.slots.isSharded() ? VNodeStore.firstCursor(VNodeStore.vnodeOfCursor(cursor)) : 0;
+  private long startOfShard(long cursor) {
+    return state.slots.isSharded() ? ShardStore.firstCursor(ShardStore.shardOfCursor(cursor)) : 0;
   }
 
   @Override
@@ -387,22 +387,22 @@ final class Database implements Keyspace {
   }
 
   /**
-   * Scans the next batch of entries within one virtual node (a shard of the keys). Virtual nodes
-   * that {@code vnodeFilter} rejects are skipped. When a virtual node has been scanned completely,
-   * the returned cursor points to the start of the next virtual node.
+   * Scans the next batch of entries within one shard (a shard of the keys). Shards that {@code
+   * shardFilter} rejects are skipped. When a shard has been scanned completely, the returned cursor
+   * points to the start of the next shard.
    */
-  private long scan(long cursor, int count, IntPredicate vnodeFilter, Visitor visitor) {
+  private long scan(long cursor, int count, IntPredicate shardFilter, Visitor visitor) {
     if (entries.indexes.length == 1) {
-      return vnodeFilter.test(0) ? entries.indexes[0].scan(cursor, Index.END, count, visitor) : 0;
+      return shardFilter.test(0) ? entries.indexes[0].scan(cursor, Index.END, count, visitor) : 0;
     }
-    int first = VNodeStore.vnodeOfCursor(cursor);
-    for (int vnode = first; vnode < entries.indexes.length; vnode++) {
-      if (vnodeFilter.test(vnode)) {
-        long indexCursor = vnode == first ? cursor << VNodeStore.DROPPED_BITS & (Index.END - 1) : 0;
-        long next = entries.indexes[vnode].scan(indexCursor, Index.END, count, visitor);
+    int first = ShardStore.shardOfCursor(cursor);
+    for (int shard = first; shard < entries.indexes.length; shard++) {
+      if (shardFilter.test(shard)) {
+        long indexCursor = shard == first ? cursor << ShardStore.DROPPED_BITS & (Index.END - 1) : 0;
+        long next = entries.indexes[shard].scan(indexCursor, Index.END, count, visitor);
         return next != 0
-            ? VNodeStore.firstCursor(vnode) | next >>> VNodeStore.DROPPED_BITS
-            : VNodeStore.firstCursor((vnode + 1) % entries.indexes.length);
+            ? ShardStore.firstCursor(shard) | next >>> ShardStore.DROPPED_BITS
+            : ShardStore.firstCursor((shard + 1) % entries.indexes.length);
       }
     }
     return 0;
@@ -410,7 +410,7 @@ final class Database implements Keyspace {
 
   @Override
   public boolean owns(View key) {
-    return state.owned[state.slots.vnode(key.array(), key.offset(), key.length())];
+    return state.owned[state.slots.shard(key.array(), key.offset(), key.length())];
   }
 
   @Override
@@ -453,7 +453,7 @@ final class Database implements Keyspace {
 
   @Override
   public void clear() {
-    if (state.scope == VNodeStore.OWNED) {
+    if (state.scope == ShardStore.OWNED) {
       entries.clear();
     } else {
       entries.clear(state.scope);

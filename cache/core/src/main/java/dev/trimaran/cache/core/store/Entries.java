@@ -18,7 +18,7 @@ import java.util.stream.LongStream;
  *   <li>two logs that serve as the small and main queues of the S3-FIFO eviction policy;
  *   <li>a third log for the entries that this node stores only as a replica (a node never evicts
  *       such entries on its own);
- *   <li>one {@link Index} for each virtual node (a shard of the keys);
+ *   <li>one {@link Index} for each shard (a shard of the keys);
  *   <li>the table of overflow values, which are values that are too large for a record.
  * </ul>
  */
@@ -58,7 +58,7 @@ final class Entries {
     this.owner = owner;
     overflowTable = new OverflowTable(state.memoryTracker);
     records = new Records(state.slabs, overflowTable);
-    indexes = new Index[state.slots.vnodes()];
+    indexes = new Index[state.slots.shards()];
     Arrays.setAll(indexes, unused -> new Index(records, state.hasher, state.memoryTracker));
     prefetch = new Prefetch(this, state.hasher);
     replicas = new Log(state, owner);
@@ -72,7 +72,7 @@ final class Entries {
   }
 
   Index index(long hash) {
-    return indexes[state.hasher.vnode(hash)];
+    return indexes[state.hasher.shard(hash)];
   }
 
   int count() {
@@ -83,20 +83,17 @@ final class Entries {
     return ownedCount;
   }
 
-  /**
-   * Updates {@code ownedCount} after this node has gained or lost the primary role for a virtual
-   * node.
-   */
-  void ownershipChanged(int vnode) {
-    ownedCount += (state.owned[vnode] ? 1 : -1) * (int) indexes[vnode].entries();
+  /** Updates {@code ownedCount} after this node has gained or lost the primary role for a shard. */
+  void ownershipChanged(int shard) {
+    ownedCount += (state.owned[shard] ? 1 : -1) * (int) indexes[shard].entries();
   }
 
   /**
    * Returns the number of entries that commands can currently see. Depending on {@link
-   * StoreState#scope}, these are either the entries of one virtual node or all owned entries.
+   * StoreState#scope}, these are either the entries of one shard or all owned entries.
    */
   int size() {
-    return state.scope == VNodeStore.OWNED ? ownedCount : (int) indexes[state.scope].entries();
+    return state.scope == ShardStore.OWNED ? ownedCount : (int) indexes[state.scope].entries();
   }
 
   /**
@@ -105,14 +102,14 @@ final class Entries {
    * At least one such entry must exist.
    */
   long random(boolean inScope) {
-    if (indexes.length == 1 || (inScope && state.scope != VNodeStore.OWNED)) {
+    if (indexes.length == 1 || (inScope && state.scope != ShardStore.OWNED)) {
       return indexes[Math.max(0, state.scope)].random(state.randomness);
     }
     long remaining = state.randomness.nextInt(ownedCount);
-    for (int vnode = 0; ; vnode++) {
-      remaining -= state.owned[vnode] ? indexes[vnode].entries() : 0;
+    for (int shard = 0; ; shard++) {
+      remaining -= state.owned[shard] ? indexes[shard].entries() : 0;
       if (remaining < 0) {
-        return indexes[vnode].random(state.randomness);
+        return indexes[shard].random(state.randomness);
       }
     }
   }
@@ -285,26 +282,26 @@ final class Entries {
   }
 
   /**
-   * Removes the entries of a virtual node that match a predicate. Only the part of the index
-   * between the scan cursors {@code from} and {@code end} is examined.
+   * Removes the entries of a shard that match a predicate. Only the part of the index between the
+   * scan cursors {@code from} and {@code end} is examined.
    *
    * @param shouldRemove called for each entry before removal; returns whether to remove it
    */
-  void removeAll(int vnode, long from, long end, LongPredicate shouldRemove) {
+  void removeAll(int shard, long from, long end, LongPredicate shouldRemove) {
     LongStream.Builder found = LongStream.builder();
-    indexes[vnode].scan(from, end, Integer.MAX_VALUE, found::add);
+    indexes[shard].scan(from, end, Integer.MAX_VALUE, found::add);
     found
         .build()
         .filter(shouldRemove)
         .forEach(handle -> remove(records.hash(handle, state.hasher), handle));
   }
 
-  /** Removes all entries of a virtual node. */
-  void clear(int vnode) {
+  /** Removes all entries of a shard. */
+  void clear(int shard) {
     if (indexes.length == 1) {
       clear();
     } else {
-      removeAll(vnode, 0, Index.END, unused -> true);
+      removeAll(shard, 0, Index.END, unused -> true);
     }
   }
 

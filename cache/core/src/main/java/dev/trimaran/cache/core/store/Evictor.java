@@ -55,7 +55,7 @@ final class Evictor {
   /** The number of bytes freed by the last eviction step. */
   private long released;
 
-  /** Memory that does not count toward the limit; see {@link VNodeStore#exempt}. */
+  /** Memory that does not count toward the limit; see {@link ShardStore#exempt}. */
   private long exemptBytes;
 
   /**

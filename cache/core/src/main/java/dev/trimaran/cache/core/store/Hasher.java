@@ -9,7 +9,7 @@ import dev.trimaran.cache.core.model.Slots;
  * combines the two halves of the 128-bit product. Each pair of words is mixed with secret values
  * before the multiplication, so a client that does not know the secrets cannot construct colliding
  * keys. In a sharded cluster, the low bits of the hash are replaced with the number of the key's
- * virtual node (its shard).
+ * shard.
  */
 final class Hasher {
 
@@ -20,11 +20,11 @@ final class Hasher {
   private long secret2;
 
   private final Slots slots;
-  private final long vnodeBits;
+  private final long shardBits;
 
   Hasher(Randomness randomness, Slots slots) {
     this.slots = slots;
-    vnodeBits = slots.vnodes() - 1;
+    shardBits = slots.shards() - 1;
     reseed(randomness);
   }
 
@@ -67,11 +67,11 @@ final class Hasher {
       other = 0;
     }
     long hash = fold(fold(one ^ secret1, other ^ state) ^ SHARDED, secret2 ^ length);
-    return vnodeBits == 0 ? hash : hash & ~vnodeBits | slots.vnode(array, offset, length);
+    return shardBits == 0 ? hash : hash & ~shardBits | slots.shard(array, offset, length);
   }
 
-  int vnode(long hash) {
-    return (int) (hash & vnodeBits);
+  int shard(long hash) {
+    return (int) (hash & shardBits);
   }
 
   private static long fold(long one, long other) {

@@ -4,11 +4,11 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Enables eviction and expiry for the entries of a virtual node (a shard of the keys) after this
- * server has been promoted from replica to primary for that shard. A replica neither evicts nor
- * expires entries: it keeps them outside the eviction queues, and ignores their expiry timers.
- * After a promotion, this class therefore moves the entries into the main eviction queue and rearms
- * their timers. The work is done in small batches.
+ * Enables eviction and expiry for the entries of a shard (a shard of the keys) after this server
+ * has been promoted from replica to primary for that shard. A replica neither evicts nor expires
+ * entries: it keeps them outside the eviction queues, and ignores their expiry timers. After a
+ * promotion, this class therefore moves the entries into the main eviction queue and rearms their
+ * timers. The work is done in small batches.
  */
 final class PromotionScan {
 
@@ -25,8 +25,8 @@ final class PromotionScan {
     this.databases = databases;
   }
 
-  void add(int vnode) {
-    waiting.add(vnode);
+  void add(int shard) {
+    waiting.add(shard);
   }
 
   boolean isRunning() {
@@ -35,11 +35,11 @@ final class PromotionScan {
 
   /** Processes one batch of entries. Returns whether there was any work to do. */
   boolean step() {
-    Integer vnode = waiting.peek();
-    if (vnode == null) {
+    Integer shard = waiting.peek();
+    if (shard == null) {
       return false;
     }
-    for (; database < databases.length && state.owned[vnode]; database++) {
+    for (; database < databases.length && state.owned[shard]; database++) {
       Database db = databases[database];
       if (db != null) {
         Entries entries = db.entries();
@@ -49,7 +49,7 @@ final class PromotionScan {
           return true;
         }
         cursor =
-            entries.indexes[vnode].scan(
+            entries.indexes[shard].scan(
                 cursor, Index.END, BATCH_SIZE, handle -> adopt(entries, handle));
         if (cursor != 0) {
           return true;

@@ -29,7 +29,7 @@ public final class Store implements MaintainedDatabases {
   private final Evictor evictor;
   private final Expirer expirer;
   private final PromotionScan promotions;
-  private final VNodeStore vnodes;
+  private final ShardStore shards;
   private boolean activeExpiry = true;
   private LongSupplier readerHits = () -> 0;
 
@@ -44,13 +44,13 @@ public final class Store implements MaintainedDatabases {
     databases = new Database[config.databases()];
     promotions = new PromotionScan(state, databases);
     evictor = new Evictor(state, databases, promotions);
-    vnodes = new VNodeStore(this, databases, evictor, promotions);
+    shards = new ShardStore(this, databases, evictor, promotions);
     expirer = new Expirer(state);
   }
 
-  /** Returns the cluster's view of this store, in which the keys are sharded into virtual nodes. */
-  public VNodeStore vnodes() {
-    return vnodes;
+  /** Returns the cluster's view of this store, in which the keys are sharded into shards. */
+  public ShardStore shards() {
+    return shards;
   }
 
   /**

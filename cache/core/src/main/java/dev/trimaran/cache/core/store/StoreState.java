@@ -28,22 +28,22 @@ final class StoreState {
   final boolean isClustered;
 
   /**
-   * For each virtual node (a shard of the keys), whether this server is its primary. Only the
-   * primary expires or evicts entries.
+   * For each shard (a shard of the keys), whether this server is its primary. Only the primary
+   * expires or evicts entries.
    */
   final boolean[] owned;
 
   /**
-   * The virtual node to which commands that cover a whole database, such as {@code DBSIZE}, are
-   * currently restricted. The special value {@link VNodeStore#OWNED} selects all virtual nodes for
-   * which this server is the primary.
+   * The shard to which commands that cover a whole database, such as {@code DBSIZE}, are currently
+   * restricted. The special value {@link ShardStore#OWNED} selects all shards for which this server
+   * is the primary.
    */
-  int scope = VNodeStore.OWNED;
+  int scope = ShardStore.OWNED;
 
   /** A counter that increases whenever entries are removed. */
   long removals;
 
-  /** Whether any replica of the virtual node selected by {@link #scope} is out of memory. */
+  /** Whether any replica of the shard selected by {@link #scope} is out of memory. */
   boolean replicaFull;
 
   long now;
@@ -63,7 +63,7 @@ final class StoreState {
   /** The size in bytes from which an entry counts as large and is reported to the listener. */
   long largeEntryThreshold = Long.MAX_VALUE;
 
-  /** Whether {@link VNodeStore#usePrivateSeed} has replaced the configured hash seed. */
+  /** Whether {@link ShardStore#usePrivateSeed} has replaced the configured hash seed. */
   boolean hasPrivateSeed;
 
   /** Whether lookups and writes update the access statistics of entries. */
@@ -96,7 +96,7 @@ final class StoreState {
     slots = sharing == null ? new Slots(1) : sharing.slots();
     hasher =
         new Hasher(sharing == null ? randomness : new SeededRandomness(sharing.hashSeed()), slots);
-    owned = new boolean[slots.vnodes()];
+    owned = new boolean[slots.shards()];
     Arrays.fill(owned, !isClustered);
     randomState = randomness.nextLong() | 1;
     maxBytes = config.maxBytes();
@@ -110,19 +110,19 @@ final class StoreState {
   }
 
   boolean owns(long hash) {
-    return owned[hasher.vnode(hash)];
+    return owned[hasher.shard(hash)];
   }
 
   /** Returns whether this node is the primary for an entry. */
   boolean owns(Records records, long handle) {
     return !isClustered
         || owned[
-            slots.vnode(
+            slots.shard(
                 records.keyArray(handle), records.keyOffset(handle), records.keyLength(handle))];
   }
 
-  boolean isInScope(int vnode) {
-    return scope == VNodeStore.OWNED ? owned[vnode] : scope == vnode;
+  boolean isInScope(int shard) {
+    return scope == ShardStore.OWNED ? owned[shard] : scope == shard;
   }
 
   /**

@@ -29,10 +29,9 @@
  * <p>For expiry, each slab is divided into <i>pages</i> of 2 KiB. There is one timer for each page
  * instead of one for each entry, so most TTL changes need no timer update.
  *
- * <p>In a cluster, the keys are divided into shards, called <i>virtual nodes</i>, and each virtual
- * node has its own index. An entry is <i>owned</i> if this server is the primary of the entry's
- * virtual node. A server expires and evicts only the entries that it owns; see {@link
- * dev.trimaran.cache.core.store.VNodeStore}.
+ * <p>In a cluster, the keys are divided into <i>shards</i>, and each shard has its own index. An
+ * entry is <i>owned</i> if this server is the primary of the entry's shard. A server expires and
+ * evicts only the entries that it owns; see {@link dev.trimaran.cache.core.store.ShardStore}.
  *
  * <p>Invariants:
  *

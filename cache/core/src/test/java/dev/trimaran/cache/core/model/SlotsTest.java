@@ -41,8 +41,8 @@ class SlotsTest {
 
     byte[] request = ("{x}{" + key + "y}{z}").getBytes(UTF_8);
     assertThat(Slots.of(request, 4, alone.length)).as("between other bytes").isEqualTo(slot);
-    assertThat(new Slots(Slots.SHARDED).vnode(request, 4, alone.length)).isEqualTo(slot / 64);
-    assertThat(new Slots(1).vnode(request, 4, alone.length)).isZero();
+    assertThat(new Slots(Slots.SHARDED).shard(request, 4, alone.length)).isEqualTo(slot / 64);
+    assertThat(new Slots(1).shard(request, 4, alone.length)).isZero();
   }
 
   @Test
@@ -52,21 +52,21 @@ class SlotsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, Slots.SHARDED})
-  void shardsCoverEachSlotOnce(int vnodes) {
-    Slots slots = new Slots(vnodes);
+  void shardsCoverEachSlotOnce(int shards) {
+    Slots slots = new Slots(shards);
     int next = 0;
-    for (int vnode = 0; vnode < vnodes; vnode++) {
-      assertThat(slots.firstSlot(vnode)).isEqualTo(next);
-      assertThat(slots.vnode(slots.firstSlot(vnode))).isEqualTo(vnode);
-      assertThat(slots.vnode(slots.lastSlot(vnode))).isEqualTo(vnode);
-      next = slots.lastSlot(vnode) + 1;
+    for (int shard = 0; shard < shards; shard++) {
+      assertThat(slots.firstSlot(shard)).isEqualTo(next);
+      assertThat(slots.shard(slots.firstSlot(shard))).isEqualTo(shard);
+      assertThat(slots.shard(slots.lastSlot(shard))).isEqualTo(shard);
+      next = slots.lastSlot(shard) + 1;
     }
     assertThat(next).isEqualTo(Slots.COUNT);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {-1, 0, 3, 255, 512})
-  void rejectsInvalidShardCounts(int vnodes) {
-    assertThatIllegalArgumentException().isThrownBy(() -> new Slots(vnodes));
+  void rejectsInvalidShardCounts(int shards) {
+    assertThatIllegalArgumentException().isThrownBy(() -> new Slots(shards));
   }
 }

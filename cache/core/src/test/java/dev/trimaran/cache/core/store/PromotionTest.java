@@ -19,7 +19,7 @@ class PromotionTest {
     Stores replica = replica(shards);
     long keys = fill(replica, 0, 0.87);
     for (int shard = 0; shard < promoted; shard++) {
-      replica.store.vnodes().setOwned(shard, true);
+      replica.store.shards().setOwned(shard, true);
     }
     do {
       replica.store.expire(1);
@@ -34,7 +34,7 @@ class PromotionTest {
   void aSmallFragmentedLogIsCompactedBeforeEviction() {
     Stores node = replica(1);
     long replicated = fill(node, 0, 0.06);
-    node.store.vnodes().setOwned(0, true);
+    node.store.shards().setOwned(0, true);
     fill(node, replicated, 1.12);
     for (long key = 0; key < replicated; key++) {
       if (key % 10 != 0) {
@@ -43,7 +43,7 @@ class PromotionTest {
     }
     Log replicas = ((Database) node.keys).entries().replicas;
     assertThat(replicas.isWasteful()).isTrue();
-    assertThat(node.store.vnodes().excessBytes()).isPositive();
+    assertThat(node.store.shards().excessBytes()).isPositive();
     assertThat(replicas.isWasteful()).isFalse();
   }
 

@@ -38,8 +38,8 @@ final class RandomStoreRun {
       NOISE[i] = (byte) (i * 31 + i / 251);
     }
     store = new Store(config, model, () -> ++version, new SeededRandomness(seed + 1));
-    for (int vnode = 0; vnode < store.vnodes().slots().vnodes(); vnode++) {
-      store.vnodes().setOwned(vnode, true);
+    for (int shard = 0; shard < store.shards().slots().shards(); shard++) {
+      store.shards().setOwned(shard, true);
     }
     now(1_700_000_000_000L);
   }

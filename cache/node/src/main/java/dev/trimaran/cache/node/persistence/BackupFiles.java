@@ -19,9 +19,9 @@ import org.slf4j.LoggerFactory;
  * Reads one or more Trimaran snapshots that an operator has copied into an empty data directory.
  *
  * <p>Snapshots of the nodes of one cluster overlap and differ in age. They are replayed as if they
- * were a single snapshot that holds the newest complete replica of each virtual node, and the
- * function libraries of the most recent file. Replicas are never merged, because that would bring
- * deleted keys back. Incomplete replicas are skipped. The files are never modified.
+ * were a single snapshot that holds the newest complete replica of each shard, and the function
+ * libraries of the most recent file. Replicas are never merged, because that would bring deleted
+ * keys back. Incomplete replicas are skipped. The files are never modified.
  */
 final class BackupFiles {
 
@@ -30,7 +30,7 @@ final class BackupFiles {
   /**
    * A snapshot of a cluster node.
    *
-   * @param chosen the virtual nodes that are loaded from this file
+   * @param chosen the shards that are loaded from this file
    */
   private record Snapshot(String name, BackupManifest manifest, BitSet chosen) {}
 
@@ -71,19 +71,19 @@ final class BackupFiles {
             .formatted(String.join(", ", names), disk.place(), reason));
   }
 
-  /** Chooses the file to load each virtual node from, and returns the manifest of the result. */
+  /** Chooses the file to load each shard from, and returns the manifest of the result. */
   private static BackupManifest choose(List<Snapshot> snapshots) {
     BackupManifest newest = snapshots.getFirst().manifest();
     BackupManifest combined =
-        new BackupManifest(newest.clusterId(), newest.vnodes(), newest.takenMs());
-    for (int i = 0; i < combined.vnodes(); i++) {
-      int vnode = i;
+        new BackupManifest(newest.clusterId(), newest.shards(), newest.takenMs());
+    for (int i = 0; i < combined.shards(); i++) {
+      int shard = i;
       Snapshot best =
           Collections.max(
-              snapshots, Comparator.comparingLong(each -> each.manifest().version(vnode)));
-      if (best.manifest().version(vnode) != BackupManifest.MISSING) {
-        best.chosen().set(vnode);
-        combined.add(vnode, best.manifest().version(vnode));
+              snapshots, Comparator.comparingLong(each -> each.manifest().version(shard)));
+      if (best.manifest().version(shard) != BackupManifest.MISSING) {
+        best.chosen().set(shard);
+        combined.add(shard, best.manifest().version(shard));
       }
     }
     return combined;
@@ -96,15 +96,15 @@ final class BackupFiles {
         snapshot.name(),
         (timeMs, database, request) -> {
           WireReader record = StoredRecords.of(request);
-          int vnode = record == null ? -1 : BackupManifest.dataVnode(record);
-          if (record == null ? withLibraries : vnode >= 0 && snapshot.chosen().get(vnode)) {
+          int shard = record == null ? -1 : BackupManifest.dataShard(record);
+          if (record == null ? withLibraries : shard >= 0 && snapshot.chosen().get(shard)) {
             target.replay(timeMs, database, request);
           }
         });
     LOG.info(
         "loaded {} of {} shards from the snapshot {}",
         snapshot.chosen().cardinality(),
-        snapshot.manifest().vnodes(),
+        snapshot.manifest().shards(),
         disk.describe(snapshot.name()));
   }
 
@@ -130,7 +130,7 @@ final class BackupFiles {
     @Override
     public void replay(long timeMs, int database, Arguments request) {
       WireReader record = StoredRecords.of(request);
-      if (record == null || BackupManifest.dataVnode(record) >= 0) {
+      if (record == null || BackupManifest.dataShard(record) >= 0) {
         hasEnded = true;
       } else if (!hasEnded && !isRestoring) {
         isRestoring = BackupManifest.marksRestore(record);

@@ -6,7 +6,7 @@ import dev.trimaran.cache.cluster.replication.ReplicaLoader;
 import dev.trimaran.cache.cluster.replication.SnapshotRecords;
 import dev.trimaran.cache.cluster.replication.StoredRecords;
 import dev.trimaran.cache.core.commands.dump.EntryRequests;
-import dev.trimaran.cache.core.store.VNodeStore;
+import dev.trimaran.cache.core.store.ShardStore;
 import dev.trimaran.cache.core.store.keyspace.DatabaseKey;
 import dev.trimaran.cache.core.store.keyspace.Databases;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
@@ -15,17 +15,17 @@ import java.util.function.Consumer;
 
 /**
  * Provides the data that a cluster node writes to a snapshot. Each cache entry is written as a
- * record that includes the entry's version and the virtual node (shard) that it belongs to.
+ * record that includes the entry's version and the shard that it belongs to.
  */
 public final class ClusterSource implements SnapshotSource {
 
   private final StoreSource standalone;
   private final ClusterNode node;
-  private final VNodeStore store;
+  private final ShardStore store;
   private final SnapshotRecords records;
   private final View key = new View();
 
-  public ClusterSource(StoreSource standalone, ClusterNode node, VNodeStore store) {
+  public ClusterSource(StoreSource standalone, ClusterNode node, ShardStore store) {
     this.standalone = standalone;
     this.node = node;
     this.store = store;
@@ -57,7 +57,7 @@ public final class ClusterSource implements SnapshotSource {
     node.primaries().units().commit();
     long[] versions = records.begin(record -> write(record, sink));
     standalone.begin(sink);
-    return (keys, place) -> keys.version(place) <= versions[records.vnode(keys, place)];
+    return (keys, place) -> keys.version(place) <= versions[records.shard(keys, place)];
   }
 
   @Override
@@ -73,8 +73,8 @@ public final class ClusterSource implements SnapshotSource {
   @Override
   public void describePart(
       DatabaseKey entry, long version, Consumer<EntryRequests.Sink> requests, Batch sink) {
-    int vnode = store.slots().vnode(entry.bytes(), 0, entry.bytes().length);
-    Wire record = records.entryRecord(vnode, version);
+    int shard = store.slots().shard(entry.bytes(), 0, entry.bytes().length);
+    Wire record = records.entryRecord(shard, version);
     StoredRecords.begin(sink);
     sink.nestedArgument(record, requests);
   }

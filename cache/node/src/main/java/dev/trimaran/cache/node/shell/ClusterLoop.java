@@ -140,7 +140,7 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
     CacheEngine engine = parts().engine();
     Store store = parts().store();
     StoreSource entries = new StoreSource(store, engine.libraries(), () -> 0, engine::changes);
-    return new ClusterSource(entries, node, store.vnodes());
+    return new ClusterSource(entries, node, store.shards());
   }
 
   @Override

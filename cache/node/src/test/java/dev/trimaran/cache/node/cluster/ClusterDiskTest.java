@@ -81,10 +81,10 @@ final class ClusterDiskTest {
   @ParameterizedTest
   @CsvSource({"1, true", "256, false"})
   @Tag("slow")
-  void standaloneDataSurvivesConversionToAClusterAndARestart(int vnodes, boolean log)
+  void standaloneDataSurvivesConversionToAClusterAndARestart(int shards, boolean log)
       throws IOException {
     alone("n1", log, ClusterDiskTest::fill);
-    try (RunningCluster cluster = new RunningCluster(vnodes, directory, durability(log))) {
+    try (RunningCluster cluster = new RunningCluster(shards, directory, durability(log))) {
       check(cluster.start(3, 2, 1).plain(2));
       cluster.stop(1, 2, 3);
       check(cluster.start(1, 2, 3).plain(3));

@@ -209,10 +209,10 @@ final class DiskRun {
   private void checkAvailability(boolean expectsWrites) {
     long deadlineMs = cluster.nowMs() + MAX_RECOVERY_MS;
     for (String name : nodes) {
-      for (int vnode = 0; vnode < cluster.shape.vnodes(); vnode++) {
-        awaitSuccess(name, "GET " + keyOf(vnode), deadlineMs);
+      for (int shard = 0; shard < cluster.shape.shards(); shard++) {
+        awaitSuccess(name, "GET " + keyOf(shard), deadlineMs);
         if (expectsWrites) {
-          awaitSuccess(name, "SET " + keyOf(vnode) + " x PX 1000", deadlineMs);
+          awaitSuccess(name, "SET " + keyOf(shard) + " x PX 1000", deadlineMs);
         }
       }
     }
@@ -233,10 +233,10 @@ final class DiskRun {
     }
   }
 
-  private String keyOf(int vnode) {
+  private String keyOf(int shard) {
     return IntStream.iterate(0, number -> number + 1)
         .mapToObj(number -> "probe" + number)
-        .filter(key -> cluster.vnode(key) == vnode)
+        .filter(key -> cluster.shard(key) == shard)
         .findFirst()
         .orElseThrow();
   }

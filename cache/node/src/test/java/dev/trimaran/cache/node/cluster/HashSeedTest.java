@@ -67,7 +67,7 @@ final class HashSeedTest {
       }
       assertThat(Set.copyOf(found)).isEqualTo(Set.copyOf(KEYS));
       privateSeeds.add(
-          NODES.stream().filter(n -> cluster.cache(n).store.vnodes().hasPrivateSeed()).count());
+          NODES.stream().filter(n -> cluster.cache(n).store.shards().hasPrivateSeed()).count());
     }
     assertThat(privateSeeds).containsExactly(0L, 0L, 1L, 1L, 2L, 3L);
   }

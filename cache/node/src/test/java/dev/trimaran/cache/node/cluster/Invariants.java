@@ -18,8 +18,8 @@ import dev.trimaran.cache.core.commands.list.ListValue;
 import dev.trimaran.cache.core.commands.set.SetValue;
 import dev.trimaran.cache.core.commands.sortedset.SortedSetValue;
 import dev.trimaran.cache.core.model.ValueType;
+import dev.trimaran.cache.core.store.ShardStore;
 import dev.trimaran.cache.core.store.Store;
-import dev.trimaran.cache.core.store.VNodeStore;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import dev.trimaran.cache.core.store.packed.View;
 import java.util.HashMap;
@@ -32,7 +32,7 @@ import java.util.zip.CRC32C;
 /** The properties that must hold in every simulated cluster, whatever its faults are. */
 final class Invariants {
 
-  private record Epoch(int vnode, int number) {}
+  private record Epoch(int shard, int number) {}
 
   private final SimulatedCluster cluster;
   private final Map<Epoch, Member> served = new HashMap<>();
@@ -66,13 +66,13 @@ final class Invariants {
     next.nodes().values().stream()
         .filter(node -> node.state() == RingNode.State.LOST)
         .forEach(node -> mayHaveLostWrites(node.name()));
-    for (int vnode = 0; vnode < before.rows().size() && before.id() != 0; vnode++) {
-      Row row = before.row(vnode);
-      if (next.row(vnode).epoch() > row.epoch()) {
+    for (int shard = 0; shard < before.rows().size() && before.id() != 0; shard++) {
+      Row row = before.row(shard);
+      if (next.row(shard).epoch() > row.epoch()) {
         if (row.inSync().stream().filter(this::hasLostWrites).count() >= Row.quorum(row.inSync())) {
-          cluster.mayHaveLostWritesNanos.put(vnode, cluster.simulation.nowNanos());
+          cluster.mayHaveLostWritesNanos.put(shard, cluster.simulation.nowNanos());
         }
-        checkOnlyCopy(vnode, row, next);
+        checkOnlyCopy(shard, row, next);
       }
     }
   }
@@ -88,18 +88,18 @@ final class Invariants {
   }
 
   /** A shard must not open empty while a stopped node has it in its log. */
-  private void checkOnlyCopy(int vnode, Row before, OwnershipTable next) {
-    Member primary = next.row(vnode).primary();
+  private void checkOnlyCopy(int shard, Row before, OwnershipTable next) {
+    Member primary = next.row(shard).primary();
     if (!cluster.shape.logs()
         || !isRunning(primary)
-        || cluster.cache(primary.node()).node.replicaStore().of(vnode).isComplete()) {
+        || cluster.cache(primary.node()).node.replicaStore().of(shard).isComplete()) {
       return;
     }
     for (Member member : before.inSync()) {
       if (next.running(member) != null && !isRunning(member) && !hasLostWrites(member)) {
         throw new AssertionError(
             "the only copy is never given up without `ring remove --lost`, but shard "
-                + vnode
+                + shard
                 + " opens empty while it is on the disk of "
                 + member);
       }
@@ -109,10 +109,10 @@ final class Invariants {
   /** Called after each iteration of a node's event loop. */
   void polled(SimulatedCache cache) {
     Member self = cache.node.view().self();
-    for (int vnode = 0; vnode < cluster.shape.vnodes(); vnode++) {
-      Primary primary = cache.node.primaries().of(vnode);
+    for (int shard = 0; shard < cluster.shape.shards(); shard++) {
+      Primary primary = cache.node.primaries().of(shard);
       if (primary != null && primary.serves()) {
-        Member first = served.putIfAbsent(new Epoch(vnode, primary.epoch()), self);
+        Member first = served.putIfAbsent(new Epoch(shard, primary.epoch()), self);
         Checks.that(first == null || first.equals(self), "one primary acknowledges in an epoch");
       }
     }
@@ -136,41 +136,41 @@ final class Invariants {
 
   /** Checks that complete replicas at the same version have the same entries. */
   void checkReplicas() {
-    for (int vnode = 0; vnode < cluster.shape.vnodes(); vnode++) {
+    for (int shard = 0; shard < cluster.shape.shards(); shard++) {
       Map<Long, SimulatedCache> firstAtVersion = new HashMap<>();
       for (SimulatedCache cache : cluster.running.values()) {
-        Replica replica = cache.node.replicaStore().of(vnode);
+        Replica replica = cache.node.replicaStore().of(shard);
         SimulatedCache first =
             replica.isComplete() ? firstAtVersion.putIfAbsent(replica.last(), cache) : null;
         if (first != null) {
-          compare(vnode, first, cache);
+          compare(shard, first, cache);
         }
       }
     }
   }
 
-  private void compare(int vnode, SimulatedCache one, SimulatedCache other) {
-    SortedSet<String> ours = entries(one.store, vnode);
-    SortedSet<String> theirs = entries(other.store, vnode);
+  private void compare(int shard, SimulatedCache one, SimulatedCache other) {
+    SortedSet<String> ours = entries(one.store, shard);
+    SortedSet<String> theirs = entries(other.store, shard);
     if (!ours.equals(theirs)) {
       List<String> common = ours.stream().filter(theirs::contains).toList();
       common.forEach(ours::remove);
       common.forEach(theirs::remove);
       throw new AssertionError(
           "replicas at the same version are equal, but in shard %s, %s has %s and %s has %s"
-              .formatted(vnode, one.name, ours, other.name, theirs));
+              .formatted(shard, one.name, ours, other.name, theirs));
     }
   }
 
-  private SortedSet<String> entries(Store store, int vnode) {
-    boolean isSharded = cluster.shape.vnodes() > 1;
+  private SortedSet<String> entries(Store store, int shard) {
+    boolean isSharded = cluster.shape.shards() > 1;
     SortedSet<String> all = new TreeSet<>();
     for (int database = 0; database < 2; database++) {
       Keyspace keys = store.database(database);
-      long cursor = isSharded ? VNodeStore.firstCursor(vnode) : 0;
+      long cursor = isSharded ? ShardStore.firstCursor(shard) : 0;
       do {
         cursor = keys.scanAll(cursor, 1000, place -> all.add(entry(keys, place)));
-      } while (cursor != 0 && (!isSharded || VNodeStore.vnodeOfCursor(cursor) == vnode));
+      } while (cursor != 0 && (!isSharded || ShardStore.shardOfCursor(cursor) == shard));
     }
     return all;
   }

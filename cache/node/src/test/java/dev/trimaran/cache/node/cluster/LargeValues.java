@@ -126,7 +126,7 @@ final class LargeValues {
 
   /** Checks that no element is missing. {@link Invariants} compares the replicas. */
   void check(SimulatedClient reader) {
-    if (!cluster.mayHaveLostWritesNanos.containsKey(cluster.vnode(KEY))) {
+    if (!cluster.mayHaveLostWritesNanos.containsKey(cluster.shard(KEY))) {
       assertThat(length(reader))
           .as("a large %s keeps its elements", type)
           .isGreaterThanOrEqualTo(initialLength);

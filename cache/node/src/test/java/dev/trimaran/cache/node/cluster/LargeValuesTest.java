@@ -99,7 +99,7 @@ final class LargeValuesTest {
     String target = story.other(key);
     story.cluster.kill(story.copy(key));
     View name = new View().of(key.getBytes(StandardCharsets.US_ASCII));
-    await(story, () -> story.cluster.cache(target).store.vnodes().peek(0, name) != -1);
+    await(story, () -> story.cluster.cache(target).store.shards().peek(0, name) != -1);
     return target;
   }
 
@@ -215,7 +215,7 @@ final class LargeValuesTest {
       story.ask(client, removal);
       await(story, () -> isInSync(story, target));
       story.run(200);
-      assertThat(story.cluster.cache(target).store.vnodes().count()).isZero();
+      assertThat(story.cluster.cache(target).store.shards().count()).isZero();
     }
   }
 

@@ -22,10 +22,10 @@ final class MovedShardsTest {
 
   private static final int KEYS = 100;
 
-  private static Scenario saved(int vnodes, int minCopies, Durability durability) {
+  private static Scenario saved(int shards, int minCopies, Durability durability) {
     var rules = new RingRules(minCopies, 1000, 64L << 20, 64L << 20, Set.of());
     Scenario story =
-        new Scenario(new SimulatedCluster.Shape(vnodes, 2, false, 0, rules).with(durability));
+        new Scenario(new SimulatedCluster.Shape(shards, 2, false, 0, rules).with(durability));
     SimulatedClient client = story.at("n1");
     IntStream.range(0, KEYS).forEach(i -> story.ask(client, "SET k" + i + " old"));
     story.cluster.running.keySet().forEach(story.cluster::save);
@@ -33,8 +33,8 @@ final class MovedShardsTest {
     return story;
   }
 
-  private static Scenario saved(int vnodes, int minCopies) {
-    return saved(vnodes, minCopies, RecoverySequence.Storage.SNAPSHOTS.durability);
+  private static Scenario saved(int shards, int minCopies) {
+    return saved(shards, minCopies, RecoverySequence.Storage.SNAPSHOTS.durability);
   }
 
   private static List<String> inSync(Scenario story) {

@@ -146,7 +146,7 @@ final class PlantedBugsTest {
           story.simulation.clockJump(SimulatedCluster.id(story.copy("k")), Duration.ofHours(1));
           story.ask(story.at("n1"), "SET k v PX 60000");
           story.run(1000);
-          return story.cluster.cache(story.copy("k")).store.vnodes().count() == 1;
+          return story.cluster.cache(story.copy("k")).store.shards().count() == 1;
         });
   }
 }

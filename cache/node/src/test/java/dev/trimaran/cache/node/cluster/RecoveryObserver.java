@@ -83,7 +83,7 @@ final class RecoveryObserver {
   RecoveryObserver(SimulatedCluster cluster) {
     this.cluster = cluster;
     row = cluster.row(KEY);
-    writeVersion = cluster.cache(row.primary().node()).store.vnodes().version(0, key);
+    writeVersion = cluster.cache(row.primary().node()).store.shards().version(0, key);
     changedMs = cluster.nowMs();
     cluster.running.keySet().forEach(name -> nodes.put(name, new Node(name)));
     observe();
@@ -148,7 +148,7 @@ final class RecoveryObserver {
     boolean isDamaged = false;
     if (cache != null && cache.isServing()) {
       Replica replica = cache.node.replicaStore().of(0);
-      boolean hasWrite = cache.store.vnodes().version(0, key) == writeVersion;
+      boolean hasWrite = cache.store.shards().version(0, key) == writeVersion;
       isDamaged = cache.hasDiscardedFiles();
       if (!node.isLoaded) {
         node.keptData &= replica.last() == node.last;

@@ -23,20 +23,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 final class RedundancyTest {
 
-  private static final int VNODES = 16;
+  private static final int SHARDS = 16;
   private static final long LIMIT = 2 << 20;
   private static final long GRACE_MS = 4000;
   private static final String VALUE = "x".repeat(6000);
   private static final int BATCH = 6;
 
   private static Shape shape(
-      int vnodes, int copies, int minCopies, String policy, ClusterBug... bugs) {
+      int shards, int copies, int minCopies, String policy, ClusterBug... bugs) {
     RingRules rules = new RingRules(minCopies, 1000, 64 << 20, 1 << 20, GRACE_MS, Set.of(bugs));
-    return new Shape(vnodes, copies, false, 0, rules).withMemory(LIMIT, policy);
+    return new Shape(shards, copies, false, 0, rules).withMemory(LIMIT, policy);
   }
 
   private static Shape sharded(String policy, ClusterBug... bugs) {
-    return shape(VNODES, 2, 1, policy, bugs);
+    return shape(SHARDS, 2, 1, policy, bugs);
   }
 
   /** A cluster of three nodes, and a record of what was written to it. */
@@ -181,14 +181,14 @@ final class RedundancyTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1, VNODES})
-  void aCacheThatIsAlreadyEvictingRegainsAllItsReplicas(int vnodes) {
-    Story story = new Story(shape(vnodes, 2, 1, "allkeys-lru")).fillTo(0.9);
+  @ValueSource(ints = {1, SHARDS})
+  void aCacheThatIsAlreadyEvictingRegainsAllItsReplicas(int shards) {
+    Story story = new Story(shape(shards, 2, 1, "allkeys-lru")).fillTo(0.9);
     story.write(story.keys / 4);
     String replica = story.scenario.copy("k");
     story.cluster.kill(replica);
     story.scenario.run(2000);
-    assertThat(story.underReplicated() == 0).isEqualTo(vnodes == 1);
+    assertThat(story.underReplicated() == 0).isEqualTo(shards == 1);
     story.cluster.start(replica, 0);
     story.cluster.settle();
     assertThat(story.errors).isEmpty();
@@ -202,7 +202,7 @@ final class RedundancyTest {
     story.scenario.simulation.runUntil(small::isServing, Duration.ofSeconds(1));
     small.run(() -> small.store.maxBytes(LIMIT / 3));
     story.scenario.run(4000);
-    assertThat(small.store.vnodes().count()).isPositive();
+    assertThat(small.store.shards().count()).isPositive();
     assertThat(small.node.view().obstacle()).isEmpty();
     assertThat(story.reasons()).contains("not enough memory on n4");
     assertThat(story.underReplicated()).isZero();
@@ -221,7 +221,7 @@ final class RedundancyTest {
 
   @Test
   void theOnlyReplicaOfAStoppingNodeMovesEvenWithoutRoom() {
-    Story story = new Story(shape(VNODES, 1, 1, "noeviction")).fillTo(0.8);
+    Story story = new Story(shape(SHARDS, 1, 1, "noeviction")).fillTo(0.8);
     story.cluster.stop("n3");
     assertThat(story.hasLostNothing()).isTrue();
   }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.cache.cluster.replication.ReplicationCounts;
-import dev.trimaran.cache.core.store.VNodeStore;
+import dev.trimaran.cache.core.store.ShardStore;
 import dev.trimaran.cache.core.store.packed.View;
 import java.time.Duration;
 import java.util.stream.IntStream;
@@ -21,7 +21,7 @@ final class RepairTest {
   private final SimulatedCluster cluster = story.cluster;
   private final SimulatedClient client = story.at(story.primary("k"));
   private final SimulatedCache replica = cluster.cache(story.copy("k"));
-  private final VNodeStore store = replica.store.vnodes();
+  private final ShardStore store = replica.store.shards();
   private final ReplicationCounts counts = replica.node.replicaStore().counts();
 
   @Test

@@ -96,7 +96,7 @@ final class ReplicaRulesTest {
     assertThat(replicas.of(0).isComplete()).isTrue();
     assertThat(replicas.of(0).last()).isEqualTo(Version.of(4, 9));
     assertThat(List.of("k", "l", "h", "s"))
-        .map(key -> node.store.vnodes().version(0, new View().of(key.getBytes(US_ASCII))))
+        .map(key -> node.store.shards().version(0, new View().of(key.getBytes(US_ASCII))))
         .containsExactly(Version.of(2, 7), Version.of(1, 3), Version.of(1, 4), Version.of(1, 5));
   }
 }

@@ -143,7 +143,7 @@ final class ReplicationFactorTest {
           IntStream.range(0, 1000)
               .mapToObj(number -> "{" + number + "}")
               .filter(key -> cluster.row(key).primary().node().equals(node))
-              .filter(key -> plan.get(cluster.vnode(key)).contains("n3"))
+              .filter(key -> plan.get(cluster.shard(key)).contains("n3"))
               .findFirst()
               .orElseThrow();
       SimulatedClient client = cluster.connect(node);

@@ -176,7 +176,7 @@ final class ReplicationMemoryTest {
     sharded.cluster.start(small, 0);
     sharded.cluster.settle();
     sharded.run(500);
-    assertThat(sharded.cluster.vnode("other")).isNotEqualTo(sharded.cluster.vnode("k"));
+    assertThat(sharded.cluster.shard("other")).isNotEqualTo(sharded.cluster.shard("k"));
     SimulatedClient client = sharded.at(sharded.copy("k"));
     assertThat(
             sharded.cluster.ask(client, List.of("MSET", "other", "v", "k", "x".repeat(20 * MIB))))

@@ -19,8 +19,8 @@ final class RequestsInFlightTest {
   private static final String INCREMENT = "return(redis.call('incr',KEYS[1]))";
   private static final String READ = "return(redis.call('get',KEYS[1]))";
 
-  private static Scenario started(int vnodes, ClusterBug... bugs) {
-    Scenario story = new Scenario(SimulatedCluster.Shape.defaults(vnodes).with(Set.of(bugs)));
+  private static Scenario started(int shards, ClusterBug... bugs) {
+    Scenario story = new Scenario(SimulatedCluster.Shape.defaults(shards).with(Set.of(bugs)));
     story.run(2000);
     story.cluster.settle();
     return story;

@@ -36,9 +36,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Restores the snapshots of a sharded cluster into clusters of other sizes and kinds. */
 final class RestoreTest {
 
-  private static final int VNODES = 8;
+  private static final int SHARDS = 8;
   private static final int KEYS = 48;
-  private static final Shape SHARDED = Shape.defaults(VNODES);
+  private static final Shape SHARDED = Shape.defaults(SHARDS);
 
   /** The snapshots of n1, n2 and n3, and an older snapshot of n1 from before many changes. */
   private static final Map<String, byte[]> SNAPSHOTS = new TreeMap<>();
@@ -146,9 +146,9 @@ final class RestoreTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1, VNODES, 2 * VNODES})
-  void oneNodeCanBringAllSnapshotsToAClusterOfAnyKind(int vnodes) {
-    SimulatedCluster cluster = newCluster(Shape.defaults(vnodes));
+  @ValueSource(ints = {1, SHARDS, 2 * SHARDS})
+  void oneNodeCanBringAllSnapshotsToAClusterOfAnyKind(int shards) {
+    SimulatedCluster cluster = newCluster(Shape.defaults(shards));
     start(cluster, "n1");
     start(cluster, "n2");
     run(cluster, 1);

@@ -11,13 +11,13 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class ReturningNodeTest {
 
-  private static final int VNODES = 16;
+  private static final int SHARDS = 16;
   private static final int MOVE_BYTES_PER_SECOND = 64 << 10;
 
   private final Scenario story =
       new Scenario(
           new SimulatedCluster.Shape(
-              VNODES,
+              SHARDS,
               2,
               false,
               0,

@@ -49,7 +49,7 @@ public final class RunningCluster implements AutoCloseable {
 
   private record Running(CacheNode node, @Nullable FileDisk disk) {}
 
-  private final int vnodes;
+  private final int shards;
   private final @Nullable Path directory;
   private final CacheConfig.Durability durability;
   private final Map<Integer, Running> running = new TreeMap<>();
@@ -58,15 +58,15 @@ public final class RunningCluster implements AutoCloseable {
   private OwnershipTable table = OwnershipTable.EMPTY;
 
   /** Creates a cluster without starting any node. */
-  public RunningCluster(int vnodes, @Nullable Path directory, CacheConfig.Durability durability) {
-    this.vnodes = vnodes;
+  public RunningCluster(int shards, @Nullable Path directory, CacheConfig.Durability durability) {
+    this.shards = shards;
     this.directory = directory;
     this.durability = durability;
   }
 
   /** Starts three nodes without persistence. */
-  public static RunningCluster start(int vnodes) throws IOException {
-    return new RunningCluster(vnodes, null, CacheConfig.Durability.NONE).start(1, 2, 3);
+  public static RunningCluster start(int shards) throws IOException {
+    return new RunningCluster(shards, null, CacheConfig.Durability.NONE).start(1, 2, 3);
   }
 
   /** Starts nodes, and waits until all replicas are on their planned nodes. */
@@ -92,7 +92,7 @@ public final class RunningCluster implements AutoCloseable {
     NodeSettings settings =
         new NodeSettings(
             facts,
-            new RingShape(new Slots(vnodes), 2, VOTERS),
+            new RingShape(new Slots(shards), 2, VOTERS),
             List.of(text("bus", 1), text("bus", 2)),
             RULES,
             Consistency.DEFAULT,
@@ -149,7 +149,7 @@ public final class RunningCluster implements AutoCloseable {
 
   public synchronized Row row(String key) {
     byte[] bytes = key.getBytes(UTF_8);
-    return table.row(new Slots(vnodes).vnode(bytes, 0, bytes.length));
+    return table.row(new Slots(shards).shard(bytes, 0, bytes.length));
   }
 
   public static int number(Member member) {

@@ -17,8 +17,8 @@ final class Scenario {
     cluster = new SimulatedCluster(simulation, shape, 3);
   }
 
-  Scenario(int vnodes) {
-    this(SimulatedCluster.Shape.defaults(vnodes));
+  Scenario(int shards) {
+    this(SimulatedCluster.Shape.defaults(shards));
   }
 
   String primary(String key) {

@@ -112,7 +112,7 @@ final class ShardedClusterTest {
         story.run(100);
       }
       if (i == 1000) {
-        assertThat(story.cluster.cache("n5").store.vnodes().count()).isBetween(600L, 1000L);
+        assertThat(story.cluster.cache("n5").store.shards().count()).isBetween(600L, 1000L);
         story.ask(client, "RING REMOVE n4", "RING REMOVE n5");
       }
     }
@@ -127,7 +127,7 @@ final class ShardedClusterTest {
     story.run(40_000);
     assertThat(
             story.cluster.running.values().stream()
-                .mapToLong(cache -> cache.store.vnodes().count())
+                .mapToLong(cache -> cache.store.shards().count())
                 .sum())
         .isEqualTo(4000);
   }

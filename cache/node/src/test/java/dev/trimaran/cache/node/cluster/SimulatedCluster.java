@@ -50,7 +50,7 @@ final class SimulatedCluster {
    * @param policy the eviction policy
    */
   record Shape(
-      int vnodes,
+      int shards,
       int copies,
       Durability durability,
       long maxBytes,
@@ -63,9 +63,9 @@ final class SimulatedCluster {
     /**
      * Creates a shape. If {@code logs} is set, nodes keep a log with {@code appendfsync always}.
      */
-    Shape(int vnodes, int copies, boolean logs, long maxBytes, RingRules rules) {
+    Shape(int shards, int copies, boolean logs, long maxBytes, RingRules rules) {
       this(
-          vnodes,
+          shards,
           copies,
           logs ? FSYNC_ALWAYS : Durability.NONE,
           maxBytes,
@@ -83,24 +83,24 @@ final class SimulatedCluster {
     }
 
     Shape with(Durability other) {
-      return new Shape(vnodes, copies, other, maxBytes, policy, databases, rules);
+      return new Shape(shards, copies, other, maxBytes, policy, databases, rules);
     }
 
     Shape withDatabases(int count) {
-      return new Shape(vnodes, copies, durability, maxBytes, policy, count, rules);
+      return new Shape(shards, copies, durability, maxBytes, policy, count, rules);
     }
 
     Shape withMemory(long limit, String evictionPolicy) {
-      return new Shape(vnodes, copies, durability, limit, evictionPolicy, databases, rules);
+      return new Shape(shards, copies, durability, limit, evictionPolicy, databases, rules);
     }
 
-    static Shape defaults(int vnodes) {
-      return new Shape(vnodes, 2, false, 0, RingRules.DEFAULT);
+    static Shape defaults(int shards) {
+      return new Shape(shards, 2, false, 0, RingRules.DEFAULT);
     }
 
     Shape with(Set<ClusterBug> bugs) {
       return new Shape(
-          vnodes,
+          shards,
           copies,
           durability,
           maxBytes,
@@ -227,7 +227,7 @@ final class SimulatedCluster {
     NodeSettings settings =
         new NodeSettings(
             new NodeFacts(name, name + ":1", name + ":2", name, "", 1, isVoter(name), release),
-            new RingShape(new Slots(shape.vnodes()), shape.copies(), voters),
+            new RingShape(new Slots(shape.shards()), shape.copies(), voters),
             isVoter(name) ? List.of() : List.of("n1", "n2", "n3"),
             rules(name),
             Consistency.DEFAULT,
@@ -355,12 +355,12 @@ final class SimulatedCluster {
     return reply.getFirst();
   }
 
-  int vnode(String key) {
-    return new Slots(shape.vnodes()).vnode(key.getBytes(US_ASCII), 0, key.length());
+  int shard(String key) {
+    return new Slots(shape.shards()).shard(key.getBytes(US_ASCII), 0, key.length());
   }
 
   Row row(String key) {
-    return table.now.row(vnode(key));
+    return table.now.row(shard(key));
   }
 
   /** Runs until every shard is placed as planned, and checks that its replicas are equal. */
@@ -390,9 +390,9 @@ final class SimulatedCluster {
   }
 
   void tableChanged(OwnershipTable before, OwnershipTable next) {
-    for (int vnode = 0; PRINTS && vnode < before.rows().size() && before.id() != 0; vnode++) {
-      if (!next.row(vnode).equals(before.row(vnode))) {
-        note("shard " + vnode + ": " + next.row(vnode));
+    for (int shard = 0; PRINTS && shard < before.rows().size() && before.id() != 0; shard++) {
+      if (!next.row(shard).equals(before.row(shard))) {
+        note("shard " + shard + ": " + next.row(shard));
       }
     }
     invariants.tableChanged(before, next);

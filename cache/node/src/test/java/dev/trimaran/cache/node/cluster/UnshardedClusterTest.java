@@ -153,6 +153,6 @@ final class UnshardedClusterTest {
       assertThat(story.ask(client, "LPUSH large y")).isEqualTo(Integer.toString(++length));
     }
     story.cluster.settle();
-    assertThat(story.cluster.cache(client.cache.name).store.vnodes().count()).isEqualTo(1);
+    assertThat(story.cluster.cache(client.cache.name).store.shards().count()).isEqualTo(1);
   }
 }

@@ -247,7 +247,7 @@ final class Workload {
   /** Returns whether a request began after the last time at which its shard could lose writes. */
   private boolean mustLast(String key, long begunNanos) {
     return begunNanos
-        > cluster.mayHaveLostWritesNanos.getOrDefault(cluster.vnode(key), Long.MIN_VALUE);
+        > cluster.mayHaveLostWritesNanos.getOrDefault(cluster.shard(key), Long.MIN_VALUE);
   }
 
   private boolean mustLast(Operation one) {

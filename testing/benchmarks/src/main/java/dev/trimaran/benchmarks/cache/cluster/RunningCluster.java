@@ -89,7 +89,7 @@ public final class RunningCluster {
             ? layout.founder(node, standalone)
             : layout.cacheNode(node, standalone, layout.founders());
     return member.with(
-        "--cache-vnodes", "256", "--cache-copies", Integer.toString(replicationFactor));
+        "--cache-shards", "256", "--cache-copies", Integer.toString(replicationFactor));
   }
 
   /** Returns the cluster ports of the running nodes. */

@@ -11,7 +11,7 @@ import java.util.List;
  * nodes, then five nodes, and then three nodes again.
  *
  * @param program the program under test, which must accept the flags of {@code trimaran server}
- * @param vnodes the number of virtual nodes (shards), 1 or 256
+ * @param shards the number of shards, 1 or 256
  * @param faults the faults; each is injected at least once in every stage
  * @param duration the minimum total duration of the three stages
  * @param every the minimum duration of a fault
@@ -22,7 +22,7 @@ import java.util.List;
  */
 public record CachePlan(
     Program program,
-    int vnodes,
+    int shards,
     List<Fault> faults,
     Duration duration,
     Duration every,
@@ -32,7 +32,7 @@ public record CachePlan(
 
   public CachePlan {
     faults = List.copyOf(faults);
-    Checks.argument(vnodes == 1 || vnodes == 256, "a cluster must have 1 or 256 shards");
+    Checks.argument(shards == 1 || shards == 256, "a cluster must have 1 or 256 shards");
     Checks.argument(!faults.isEmpty(), "a run needs at least one fault");
     Checks.argument(duration.isPositive(), "the duration of a run must be positive");
     Checks.argument(every.isPositive(), "the duration of a fault must be positive");

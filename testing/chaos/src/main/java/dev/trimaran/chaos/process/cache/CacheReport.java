@@ -77,7 +77,7 @@ public record CacheReport(
     String heading =
         "cache: %s cluster growing from 3 to 5 nodes and back to 3, %s, seed %s"
             .formatted(
-                plan.program().name(), plan.vnodes() == 1 ? "unsharded" : "sharded", plan.seed());
+                plan.program().name(), plan.shards() == 1 ? "unsharded" : "sharded", plan.seed());
     var report = new ReportLines(15, List.of(heading));
     report.add(
         "writes",

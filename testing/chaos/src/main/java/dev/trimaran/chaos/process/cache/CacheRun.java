@@ -67,7 +67,7 @@ public final class CacheRun {
             CacheWorkload.withSlowMoves(program),
             Set.of(Role.CACHE),
             VOTERS,
-            plan.vnodes(),
+            plan.shards(),
             true,
             TIMEOUT);
     return new CacheRun(plan, ClusterUnderTest.start(spec, plan.directory()), progress).run();

@@ -39,7 +39,7 @@ public final class CacheProbe {
     return "1".equals(info(node).get("ring_controller"));
   }
 
-  /** Returns the number of virtual nodes whose data has not finished moving. */
+  /** Returns the number of shards whose data has not finished moving. */
   public static int moving(Node node) {
     return Integer.parseInt(info(node).getOrDefault("ring_vnodes_moving", "0"));
   }
@@ -71,7 +71,7 @@ public final class CacheProbe {
 
   /**
    * Returns why the cache has not settled on exactly the given nodes, or an empty string if all
-   * virtual nodes have their planned replicas and no data is moving.
+   * shards have their planned replicas and no data is moving.
    *
    * @throws ViolationException if a node has found replicas that differ
    */

@@ -9,7 +9,7 @@ import java.util.Set;
  *
  * @param roles the systems that every member runs
  * @param nodes the number of initial members
- * @param vnodes the number of the cache's virtual nodes (shards), 1 or 256
+ * @param shards the number of the cache's shards, 1 or 256
  * @param acceptsFaults whether the nodes run with {@code --chaos}, which partitions and disk faults
  *     require
  * @param timeout the maximum time to wait for the cluster to recover from a fault or to complete a
@@ -19,7 +19,7 @@ public record ClusterSpec(
     Program program,
     Set<Role> roles,
     int nodes,
-    int vnodes,
+    int shards,
     boolean acceptsFaults,
     Duration timeout) {
 
@@ -27,7 +27,7 @@ public record ClusterSpec(
     roles = Set.copyOf(roles);
     Checks.argument(nodes >= 1, "a cluster must have at least one node");
     Checks.argument(!roles.isEmpty(), "a cluster must run at least one role");
-    Checks.argument(vnodes == 1 || vnodes == 256, "a cluster must have 1 or 256 shards");
+    Checks.argument(shards == 1 || shards == 256, "a cluster must have 1 or 256 shards");
     Checks.argument(timeout.isPositive(), "the timeout must be positive");
     Checks.argument(
         program.flags() != Program.Flags.ETCD || (roles.equals(Set.of(Role.KV)) && !acceptsFaults),
@@ -45,7 +45,7 @@ public record ClusterSpec(
   }
 
   public ClusterSpec withTimeout(Duration newTimeout) {
-    return new ClusterSpec(program, roles, nodes, vnodes, acceptsFaults, newTimeout);
+    return new ClusterSpec(program, roles, nodes, shards, acceptsFaults, newTimeout);
   }
 
   boolean runs(Role role) {

@@ -55,7 +55,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     this.faults = new ServerFaults(layout);
     this.program =
         spec.runs(Role.CACHE)
-            ? spec.program().with("--cache-vnodes", Integer.toString(spec.vnodes()))
+            ? spec.program().with("--cache-shards", Integer.toString(spec.shards()))
             : spec.program();
     this.trace = new FaultTrace(group.directory());
   }

@@ -11,7 +11,7 @@ import java.util.List;
  * The settings of a test of all three systems.
  *
  * @param program the program under test, which must accept the flags of {@code trimaran server}
- * @param vnodes the number of the cache's virtual nodes (shards), 1 or 256
+ * @param shards the number of the cache's shards, 1 or 256
  * @param faults the kinds of faults to inject; may be empty
  * @param every the minimum duration of a step, and of its fault
  * @param pace the pause of each client between two requests
@@ -25,7 +25,7 @@ import java.util.List;
 public record MixedPlan(
     Program program,
     Script script,
-    int vnodes,
+    int shards,
     List<FaultKind> faults,
     Duration every,
     Duration pace,
@@ -55,7 +55,7 @@ public record MixedPlan(
 
   public MixedPlan {
     faults = List.copyOf(faults);
-    Checks.argument(vnodes == 1 || vnodes == 256, "a cluster must have 1 or 256 shards");
+    Checks.argument(shards == 1 || shards == 256, "a cluster must have 1 or 256 shards");
     Checks.argument(every.isPositive(), "the interval between faults must be positive");
     Checks.argument(pace.isPositive(), "the interval between requests must be positive");
     Checks.argument(maxPause.isPositive(), "the maximum pause must be positive");

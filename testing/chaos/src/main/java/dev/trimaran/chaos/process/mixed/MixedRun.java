@@ -93,7 +93,7 @@ public final class MixedRun {
     boolean acceptsFaults = plan.faults().stream().anyMatch(FaultKind::needsChaosFlag);
     var spec =
         new ClusterSpec(
-            program, Set.of(Role.values()), nodes, plan.vnodes(), acceptsFaults, TIMEOUT);
+            program, Set.of(Role.values()), nodes, plan.shards(), acceptsFaults, TIMEOUT);
     return new MixedRun(plan, ClusterUnderTest.start(spec, plan.directory()), progress).run();
   }
 
@@ -162,7 +162,7 @@ public final class MixedRun {
             .formatted(
                 plan.script() instanceof Script.Random ? "all" : "members",
                 plan.program().name(),
-                plan.vnodes() == 1 ? "unsharded" : "sharded",
+                plan.shards() == 1 ? "unsharded" : "sharded",
                 plan.seed());
     boolean ok = result.findings().ok();
     History history = keyValue.history();

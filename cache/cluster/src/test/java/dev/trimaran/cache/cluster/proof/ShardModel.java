@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** The first state and all rules, within some bounds and with at most one bug. */
-record VNodeModel(ModelBounds bounds, ModelBug bug) {
+record ShardModel(ModelBounds bounds, ModelBug bug) {
 
   /** The rules, each with how often a random run tries it. */
   enum Rule {

@@ -6,7 +6,7 @@ import dev.trimaran.cache.cluster.proof.ModelInvariants.Violation;
 import dev.trimaran.cache.cluster.proof.ModelLog.Effect;
 import dev.trimaran.cache.cluster.proof.ModelSearch.Outcome;
 import dev.trimaran.cache.cluster.proof.ModelState.Reply;
-import dev.trimaran.cache.cluster.proof.VNodeModel.Rule;
+import dev.trimaran.cache.cluster.proof.ShardModel.Rule;
 import dev.trimaran.testsupport.Seeds;
 import java.util.EnumMap;
 import java.util.List;
@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  *       about 500 bytes of heap.
  * </ul>
  */
-class VNodeModelTest {
+class ShardModelTest {
 
   private static final int RUNS = 500;
   private static final int TRIES = 1_500;
@@ -55,7 +55,7 @@ class VNodeModelTest {
     }
 
     Outcome search(ModelBug bug) {
-      return ModelSearch.exhaustive(new VNodeModel(ModelBounds.of(bounds), bug), opening);
+      return ModelSearch.exhaustive(new ShardModel(ModelBounds.of(bounds), bug), opening);
     }
   }
 
@@ -130,7 +130,7 @@ class VNodeModelTest {
             bug == ModelBug.READS_COUNT_THE_OLD_SET
                 ? Violation.STALE_READ_QUORUM
                 : Violation.ACKNOWLEDGED_WRITE_LOST);
-    ModelState end = new VNodeModel(ModelBounds.of(hunt.bounds()), bug).after(found.trace());
+    ModelState end = new ShardModel(ModelBounds.of(hunt.bounds()), bug).after(found.trace());
     assertThat(ModelInvariants.violation(end)).as("the trace replays").isEqualTo(found.violation());
   }
 
@@ -140,7 +140,7 @@ class VNodeModelTest {
                 .get(Math.floorMod(seed, 5))
             + " writes=30 reads=60 failovers=30 handovers=10 renewals=10 changes=60 resyncs=30"
             + " restarts=5 delays=127";
-    return ModelSearch.random(new VNodeModel(ModelBounds.of(bounds), bug), seed, TRIES, taken);
+    return ModelSearch.random(new ShardModel(ModelBounds.of(bounds), bug), seed, TRIES, taken);
   }
 
   @Test
@@ -177,7 +177,7 @@ class VNodeModelTest {
   void aWriteSurvivesTheFailureOfItsPrimary() {
     ModelBounds bounds = ModelBounds.of("nodes=2 writes=2 failovers=1 changes=1 restarts=1");
     ModelState end =
-        new VNodeModel(bounds, ModelBug.NONE)
+        new ShardModel(bounds, ModelBug.NONE)
             .after(
                 List.of(
                     "A#1 executes write 1",
@@ -201,7 +201,7 @@ class VNodeModelTest {
   @Test
   void anAckFromBeforeAResyncDoesNotCount() {
     ModelBounds bounds = ModelBounds.of("nodes=2 members=1 changes=1 resyncs=1 delays=1");
-    VNodeModel model = new VNodeModel(bounds, ModelBug.NONE);
+    ShardModel model = new ShardModel(bounds, ModelBug.NONE);
     ModelState late =
         model.after(
             List.of(
@@ -215,7 +215,7 @@ class VNodeModelTest {
   /** No planted bug violates these two invariants, so the test constructs invalid states. */
   @Test
   void invariantsRejectHandcraftedInvalidStates() {
-    ModelState first = new VNodeModel(ModelBounds.of("nodes=2"), ModelBug.NONE).first();
+    ModelState first = new ShardModel(ModelBounds.of("nodes=2"), ModelBug.NONE).first();
     ModelNode a = first.nodes().get(0);
     ModelNode b = first.nodes().get(1);
     ModelState written = first.with(a.with(a.log().plus(new Effect(1, 1)).plus(new Effect(1, 2))));

@@ -8,36 +8,36 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The virtual nodes that one client has written to, for {@code WAIT}.
+ * The shards that one client has written to, for {@code WAIT}.
  *
  * <p>A failover can lose a write that was acknowledged with consistency {@code ONE}. The new
  * primary's replicas then prove nothing about that write, so the next {@code WAIT} reports 0.
  */
-final class WrittenVNodes {
+final class WrittenShards {
 
   private final Peers peers;
   private final int count;
   private final BitSet written = new BitSet();
 
   /**
-   * By virtual node, the epoch of the oldest write that may exist only on the primary, or 0 if
-   * there is no such write. Null until the client makes such a write.
+   * By shard, the epoch of the oldest write that may exist only on the primary, or 0 if there is no
+   * such write. Null until the client makes such a write.
    */
   private int @Nullable [] unconfirmedEpochs;
 
-  WrittenVNodes(Peers peers, int vnodes) {
+  WrittenShards(Peers peers, int shards) {
     this.peers = peers;
-    count = vnodes;
+    count = shards;
   }
 
-  void add(int vnode, Consistency.Level level) {
-    written.set(vnode);
+  void add(int shard, Consistency.Level level) {
+    written.set(shard);
     if (level == Consistency.Level.ONE) {
       if (unconfirmedEpochs == null) {
         unconfirmedEpochs = new int[count];
       }
-      if (unconfirmedEpochs[vnode] == 0) {
-        unconfirmedEpochs[vnode] = peers.table().row(vnode).epoch();
+      if (unconfirmedEpochs[shard] == 0) {
+        unconfirmedEpochs[shard] = peers.table().row(shard).epoch();
       }
     }
   }
@@ -49,11 +49,11 @@ final class WrittenVNodes {
   /** Returns whether a failover may have lost a write that no {@code WAIT} has confirmed. */
   boolean mayBeLost() {
     int[] epochs = unconfirmedEpochs;
-    return epochs != null && stream().anyMatch(vnode -> isOld(epochs, vnode));
+    return epochs != null && stream().anyMatch(shard -> isOld(epochs, shard));
   }
 
-  private boolean isOld(int[] epochs, int vnode) {
-    return epochs[vnode] != 0 && epochs[vnode] != peers.table().row(vnode).epoch();
+  private boolean isOld(int[] epochs, int shard) {
+    return epochs[shard] != 0 && epochs[shard] != peers.table().row(shard).epoch();
   }
 
   /** Returns the reply to {@code WAIT}, given the lowest count that the primaries reported. */
@@ -63,11 +63,11 @@ final class WrittenVNodes {
       return replicas;
     }
     boolean mayBeLost = false;
-    for (int vnode = written.nextSetBit(0); vnode >= 0; vnode = written.nextSetBit(vnode + 1)) {
-      boolean isOld = isOld(epochs, vnode);
+    for (int shard = written.nextSetBit(0); shard >= 0; shard = written.nextSetBit(shard + 1)) {
+      boolean isOld = isOld(epochs, shard);
       mayBeLost |= isOld;
       if (isOld || replicas > 0) {
-        epochs[vnode] = 0;
+        epochs[shard] = 0;
       }
     }
     return mayBeLost ? 0 : replicas;

@@ -15,23 +15,23 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The cluster's view of the store. In a cluster, the keys are divided into shards, called
- * <i>virtual nodes</i>. This server is the primary of some virtual nodes, which it is said to
- * <i>own</i>, and holds replicas of others. Each virtual node is further divided into <i>ranges</i>
- * of key hashes, so that two servers can compare their data one range at a time.
+ * <i>shards</i>. This server is the primary of some shards, which it is said to <i>own</i>, and
+ * holds replicas of others. Each shard is further divided into <i>ranges</i> of key hashes, so that
+ * two servers can compare their data one range at a time.
  *
  * <p>Except for {@link #evictBytes}, the methods of this class do not expire entries, update access
  * statistics or notify the store's listener.
  */
-public final class VNodeStore {
+public final class ShardStore {
 
-  /** The argument for {@link #scope} that selects all virtual nodes that this server owns. */
+  /** The argument for {@link #scope} that selects all shards that this server owns. */
   public static final int OWNED = -1;
 
   /**
    * The number of low hash bits that are omitted from a {@code SCAN} cursor. A cursor consists of
-   * the virtual node number followed by the high bits of a key hash. Omitting the low bits keeps
-   * cursors below 2^53. JavaScript clients store a cursor in a double, which cannot represent
-   * larger integers exactly.
+   * the shard number followed by the high bits of a key hash. Omitting the low bits keeps cursors
+   * below 2^53. JavaScript clients store a cursor in a double, which cannot represent larger
+   * integers exactly.
    */
   static final int DROPPED_BITS = 4;
 
@@ -53,7 +53,7 @@ public final class VNodeStore {
   private final Evictor evictor;
   private final PromotionScan promotions;
 
-  VNodeStore(
+  ShardStore(
       Store store, @Nullable Database[] databases, Evictor evictor, PromotionScan promotions) {
     this.store = store;
     state = store.state();
@@ -63,20 +63,20 @@ public final class VNodeStore {
   }
 
   /**
-   * Returns the number of the virtual node that is encoded in a {@code SCAN} cursor of a sharded
-   * cluster. The caller must check that the number is valid.
+   * Returns the number of the shard that is encoded in a {@code SCAN} cursor of a sharded cluster.
+   * The caller must check that the number is valid.
    */
-  public static int vnodeOfCursor(long cursor) {
+  public static int shardOfCursor(long cursor) {
     return (int) ((cursor & ~PRIVATE_SEED_CURSOR) >>> HASH_BITS);
   }
 
-  public static long firstCursor(int vnode) {
-    return (long) vnode << HASH_BITS;
+  public static long firstCursor(int shard) {
+    return (long) shard << HASH_BITS;
   }
 
   /**
    * Replaces the configured hash seed, and rebuilds the indexes. No snapshot or resync may be in
-   * progress. A client's {@code SCAN} with a cursor of the other seed restarts its virtual node.
+   * progress. A client's {@code SCAN} with a cursor of the other seed restarts its shard.
    */
   public void usePrivateSeed(long seed) {
     state.hasher.reseed(new SeededRandomness(seed));
@@ -96,15 +96,15 @@ public final class VNodeStore {
     return state.slots;
   }
 
-  /** Sets whether this server is the primary of a virtual node. */
-  public void setOwned(int vnode, boolean flag) {
-    if (state.owned[vnode] == flag) {
+  /** Sets whether this server is the primary of a shard. */
+  public void setOwned(int shard, boolean flag) {
+    if (state.owned[shard] == flag) {
       return;
     }
-    state.owned[vnode] = flag;
-    openDatabases().forEach(database -> database.entries().ownershipChanged(vnode));
-    if (flag && count(vnode) > 0) {
-      promotions.add(vnode);
+    state.owned[shard] = flag;
+    openDatabases().forEach(database -> database.entries().ownershipChanged(shard));
+    if (flag && count(shard) > 0) {
+      promotions.add(shard);
     }
   }
 
@@ -112,12 +112,12 @@ public final class VNodeStore {
    * Selects the keys that are visible to commands that cover a whole database, such as {@code
    * DBSIZE}, {@code SCAN} and {@code FLUSHDB}.
    *
-   * @param vnode a virtual node, or {@link #OWNED}
-   * @param replicaFull whether a replica of that virtual node is out of memory; if so, this store
-   *     also reports that it is full
+   * @param shard a shard, or {@link #OWNED}
+   * @param replicaFull whether a replica of that shard is out of memory; if so, this store also
+   *     reports that it is full
    */
-  public void scope(int vnode, boolean replicaFull) {
-    state.scope = vnode;
+  public void scope(int shard, boolean replicaFull) {
+    state.scope = shard;
     state.replicaFull = replicaFull;
   }
 
@@ -140,11 +140,11 @@ public final class VNodeStore {
     return Arrays.stream(databases).filter(Objects::nonNull);
   }
 
-  /** Returns the number of entries of a virtual node across all databases. */
-  public long count(int vnode) {
+  /** Returns the number of entries of a shard across all databases. */
+  public long count(int shard) {
     long sum = 0;
     for (Database database : databases) {
-      sum += database == null ? 0 : database.entries().indexes[vnode].entries();
+      sum += database == null ? 0 : database.entries().indexes[shard].entries();
     }
     return sum;
   }
@@ -177,8 +177,8 @@ public final class VNodeStore {
   }
 
   /**
-   * Returns the number of hash ranges per virtual node. It equals the number of Redis Cluster hash
-   * slots per virtual node.
+   * Returns the number of hash ranges per shard. It equals the number of Redis Cluster hash slots
+   * per shard.
    */
   public int ranges() {
     return state.slots.width();
@@ -192,13 +192,13 @@ public final class VNodeStore {
     return (int) ((hash >>> 16) / (Index.END / ranges()));
   }
 
-  /** Returns the ranges of a virtual node that have entries. It visits every entry. */
-  public BitSet occupiedRanges(int vnode) {
+  /** Returns the ranges of a shard that have entries. It visits every entry. */
+  public BitSet occupiedRanges(int shard) {
     BitSet ranges = new BitSet();
     for (Database database : databases) {
       if (database != null) {
         Keyspace.Visitor visitor = handle -> ranges.set(rangeOf(hash(database, handle)));
-        database.entries().indexes[vnode].scan(0, Index.END, Integer.MAX_VALUE, visitor);
+        database.entries().indexes[shard].scan(0, Index.END, Integer.MAX_VALUE, visitor);
       }
     }
     return ranges;
@@ -214,12 +214,12 @@ public final class VNodeStore {
   }
 
   /** Visits all entries of a range, in all databases. */
-  public void walk(int vnode, int range, EntryVisitor visitor) {
+  public void walk(int shard, int range, EntryVisitor visitor) {
     for (Database database : databases) {
       if (database != null) {
         database
             .entries()
-            .indexes[vnode]
+            .indexes[shard]
             .scan(
                 rangeStart(range),
                 rangeStart(range + 1),
@@ -234,13 +234,13 @@ public final class VNodeStore {
    *
    * @param visitor called for each entry before it is removed
    */
-  public void remove(int vnode, int range, LongPredicate shouldRemove, EntryVisitor visitor) {
+  public void remove(int shard, int range, LongPredicate shouldRemove, EntryVisitor visitor) {
     openDatabases()
         .forEach(database ->
             database
                 .entries()
                 .removeAll(
-                    vnode,
+                    shard,
                     rangeStart(range),
                     rangeStart(range + 1),
                     handle -> {
@@ -252,9 +252,9 @@ public final class VNodeStore {
                     }));
   }
 
-  /** Removes all entries of a virtual node. */
-  public void clear(int vnode) {
-    openDatabases().forEach(database -> database.entries().clear(vnode));
+  /** Removes all entries of a shard. */
+  public void clear(int shard) {
+    openDatabases().forEach(database -> database.entries().clear(shard));
   }
 
   /** Returns the number of bytes by which the store exceeds its limit. */
