@@ -16,9 +16,18 @@
  * <p>The same inputs always produce the same effects, so any failure found in a simulation can be
  * replayed.
  *
- * <p>To read the code, start with the types in {@code model}, then {@link
- * dev.trimaran.raft.core.engine.RaftCore}, and then the packages {@code election} and {@code
- * replication}. See also {@code docs/internals/consensus.md}.
+ * <p>Three files hold the rules of the paper's figure 2. Read them in this order:
+ *
+ * <ol>
+ *   <li>{@link dev.trimaran.raft.core.election.Votes}: who may become the leader
+ *   <li>{@link dev.trimaran.raft.core.replication.AppendHandler}: how a follower copies the
+ *       leader's log
+ *   <li>{@link dev.trimaran.raft.core.replication.CommitRule}: when an entry is committed
+ * </ol>
+ *
+ * <p>{@link dev.trimaran.raft.core.engine.RaftCore} passes each input to its rule. You can skip the
+ * package {@code planted}, and each line that tests for its {@code BuggyState}. See also {@code
+ * docs/internals/consensus.md}.
  *
  * <p>Comments cite two sources. "Section" and "figure" refer to the Raft paper: Ongaro and
  * Ousterhout, <cite>In Search of an Understandable Consensus Algorithm (Extended Version)</cite>.

@@ -2,7 +2,6 @@ package dev.trimaran.raft.core.election;
 
 import dev.trimaran.base.NodeId;
 import dev.trimaran.raft.core.model.Message;
-import dev.trimaran.raft.core.model.PlantedBug;
 import dev.trimaran.raft.core.quorum.VoteResult;
 import dev.trimaran.raft.core.role.Follower;
 import dev.trimaran.raft.core.role.PreCandidate;
@@ -76,21 +75,16 @@ public final class Campaign {
     requestVotes(state, state.term(), false, transfer);
   }
 
-  private static boolean mayCampaign(CoreState state) {
-    return (state.membership().current().isVoter(state.self()) || isDemotionUncommitted(state))
-        && !state.incomingSnapshot().isInstalling();
-  }
-
   /**
-   * Returns whether this node was a voter until a configuration that may still be uncommitted. The
-   * new voters may lack that entry and still need this node's vote, which they cannot get with a
-   * shorter log. Only this node can then win, although its own vote does not count (dissertation,
-   * section 4.2.2).
+   * Returns whether this node may stand for election. A former voter may do so while its demotion
+   * is uncommitted. The new voters may lack that entry and still need this node's vote, which they
+   * cannot get with a shorter log. Only this node can then win, although its own vote does not
+   * count (dissertation, section 4.2.2).
    */
-  private static boolean isDemotionUncommitted(CoreState state) {
-    return !state.isConfigurationCommitted()
-        && state.membership().previous().isVoter(state.self())
-        && !state.hasBug(PlantedBug.DEMOTED_VOTER_NEVER_STANDS);
+  private static boolean mayCampaign(CoreState state) {
+    boolean voter = state.membership().current().isVoter(state.self());
+    return (voter || state.wasVoterBeforeUncommittedChange())
+        && !state.incomingSnapshot().isInstalling();
   }
 
   private static void requestVotes(CoreState state, long term, boolean pre, boolean transfer) {

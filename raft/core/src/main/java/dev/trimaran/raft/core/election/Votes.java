@@ -2,7 +2,6 @@ package dev.trimaran.raft.core.election;
 
 import dev.trimaran.base.NodeId;
 import dev.trimaran.raft.core.model.Message;
-import dev.trimaran.raft.core.model.PlantedBug;
 import dev.trimaran.raft.core.quorum.VoteResult;
 import dev.trimaran.raft.core.role.Candidate;
 import dev.trimaran.raft.core.role.Follower;
@@ -11,7 +10,16 @@ import dev.trimaran.raft.core.role.PreCandidate;
 import dev.trimaran.raft.core.state.CoreState;
 import dev.trimaran.raft.core.state.Transitions;
 
-/** Grants and counts votes (Raft paper, sections 5.2 and 5.4.1). */
+/**
+ * Grants and counts votes (Raft paper, figure 2, "RequestVote RPC", and sections 5.2 and 5.4.1).
+ *
+ * <p>A node votes at most once per term, and any two majorities overlap, so a term has at most one
+ * leader. A node votes only for a candidate whose log is at least as up to date as its own: the
+ * log's last entry has a later term, or the same term and at least the same index. A committed
+ * entry is stored on a majority, so every leader has all committed entries.
+ *
+ * <p>{@link Campaign} is the candidate's side, which requests the votes.
+ */
 public final class Votes {
 
   private Votes() {}
@@ -42,7 +50,7 @@ public final class Votes {
    */
   public static void onRequest(CoreState state, NodeId from, Message.VoteRequest request) {
     if (request.pre()) {
-      boolean granted = request.term() > state.term() && isUpToDate(state, request);
+      boolean granted = request.term() > state.term() && state.isCandidateUpToDate(request);
       long term = granted ? request.term() : state.term();
       state.out().send(from, new Message.VoteResponse(term, true, granted));
       if (!granted) {
@@ -51,7 +59,8 @@ public final class Votes {
       return;
     }
     boolean canVote = state.vote() == null || from.equals(state.vote());
-    boolean granted = request.term() == state.term() && canVote && isUpToDate(state, request);
+    boolean granted =
+        request.term() == state.term() && canVote && state.isCandidateUpToDate(request);
     if (!granted) {
       state.out().send(from, new Message.VoteResponse(state.term(), false, false));
       return;
@@ -61,11 +70,6 @@ public final class Votes {
       follower.timer().restart(state.randomTimeout());
     }
     state.sendWhenDurable(from, new Message.VoteResponse(state.term(), false, true));
-  }
-
-  private static boolean isUpToDate(CoreState state, Message.VoteRequest request) {
-    return state.hasBug(PlantedBug.VOTE_WITHOUT_LOG_CHECK)
-        || state.log().isUpToDate(request.lastIndex(), request.lastTerm());
   }
 
   /** Counts a vote and returns whether this node has won the election. */

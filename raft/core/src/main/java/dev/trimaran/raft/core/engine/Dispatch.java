@@ -5,6 +5,7 @@ import dev.trimaran.base.NodeId;
 import dev.trimaran.raft.core.election.Campaign;
 import dev.trimaran.raft.core.election.Votes;
 import dev.trimaran.raft.core.model.Message;
+import dev.trimaran.raft.core.planted.BuggyState;
 import dev.trimaran.raft.core.read.FollowerReads;
 import dev.trimaran.raft.core.read.LeaderReads;
 import dev.trimaran.raft.core.replication.AppendHandler;
@@ -82,7 +83,8 @@ final class Dispatch {
       return;
     }
     onLeaderMessage(state, from);
-    AppendHandler.onRequest(state, from, request);
+    AppendHandler.onRequest(
+        state, from, state instanceof BuggyState buggy ? buggy.beforeAppend(request) : request);
   }
 
   private static void onAppendResponse(

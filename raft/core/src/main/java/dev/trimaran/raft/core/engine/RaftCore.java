@@ -17,6 +17,7 @@ import dev.trimaran.raft.core.model.Role;
 import dev.trimaran.raft.core.model.Settings;
 import dev.trimaran.raft.core.model.TimerView;
 import dev.trimaran.raft.core.model.View;
+import dev.trimaran.raft.core.planted.BuggyState;
 import dev.trimaran.raft.core.read.FollowerReads;
 import dev.trimaran.raft.core.read.LeaderReads;
 import dev.trimaran.raft.core.replication.CommitRule;
@@ -60,8 +61,8 @@ public final class RaftCore implements Consensus, IdleTicks {
   }
 
   /**
-   * Creates a core with custom settings. The settings may enable deliberate bugs ({@code
-   * PlantedBug}), which are used to verify that the test suite detects them.
+   * Creates a core with custom settings. The settings may enable deliberate bugs ({@link
+   * BuggyState}), which are used to verify that the test suite detects them.
    */
   public RaftCore(
       NodeId self,
@@ -69,7 +70,10 @@ public final class RaftCore implements Consensus, IdleTicks {
       Settings settings,
       Restored restored,
       Randomness randomness) {
-    state = new CoreState(self, settings, initial, restored, randomness);
+    state =
+        settings.bugs().isEmpty()
+            ? new CoreState(self, settings.limits(), initial, restored, randomness)
+            : new BuggyState(self, settings, initial, restored, randomness);
     reportedTerm = state.term();
   }
 

@@ -3,7 +3,7 @@ package dev.trimaran.raft.core.read;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.raft.core.model.Effect;
 import dev.trimaran.raft.core.model.Message;
-import dev.trimaran.raft.core.model.PlantedBug;
+import dev.trimaran.raft.core.planted.BuggyState;
 import dev.trimaran.raft.core.role.Leader;
 import dev.trimaran.raft.core.role.ReadRounds;
 import dev.trimaran.raft.core.role.ReadRounds.Read;
@@ -38,31 +38,31 @@ public final class LeaderReads {
    */
   public static void flush(CoreState state) {
     Leader leader = state.leaderState();
-    if (leader == null || !leader.reads().canStart()) {
+    if (leader == null || !leader.reads().canStart() || !isCommitIndexCurrent(state, leader)) {
       return;
     }
-    long commit = state.log().knownCommit();
-    // A new leader's commit index may be out of date until it commits an entry of its own term.
-    boolean ready =
-        commit >= leader.termStartIndex() || state.hasBug(PlantedBug.READ_BEFORE_OWN_TERM_COMMIT);
-    if (!ready) {
-      return;
-    }
-    leader.reads().start(commit);
-    if (canSkipRound(state, leader)) {
-      respond(state, leader.reads());
-    } else {
+    leader.reads().start(state.log().knownCommit());
+    if (needsRound(state, leader)) {
       leader.requestHeartbeat();
+    } else {
+      respond(state, leader.reads());
     }
   }
 
-  private static boolean canSkipRound(CoreState state, Leader leader) {
-    boolean lease =
-        state.hasBug(PlantedBug.LEASE_READ_BY_LOCAL_TICKS)
-            && leader.quorumTicks() < state.limits().electionTicks();
-    return state.quorum().isSoleVoter(state.self())
-        || lease
-        || state.hasBug(PlantedBug.READ_WITHOUT_QUORUM);
+  /** A new leader's commit index may be out of date until it commits an entry of its own term. */
+  private static boolean isCommitIndexCurrent(CoreState state, Leader leader) {
+    if (state instanceof BuggyState buggy && buggy.readsBeforeOwnTermCommit()) {
+      return true;
+    }
+    return state.log().knownCommit() >= leader.termStartIndex();
+  }
+
+  /** Unless the leader is the only voter, the others may have replaced it without its knowledge. */
+  private static boolean needsRound(CoreState state, Leader leader) {
+    if (state instanceof BuggyState buggy && buggy.readsWithoutRound(leader)) {
+      return false;
+    }
+    return !state.quorum().isSoleVoter(state.self());
   }
 
   /**

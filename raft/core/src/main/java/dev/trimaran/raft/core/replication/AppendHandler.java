@@ -4,31 +4,49 @@ import dev.trimaran.base.NodeId;
 import dev.trimaran.raft.core.log.RaftLog;
 import dev.trimaran.raft.core.model.Entry;
 import dev.trimaran.raft.core.model.Message;
-import dev.trimaran.raft.core.model.PlantedBug;
 import dev.trimaran.raft.core.state.CoreState;
 
-/** The follower's side of AppendEntries (Raft paper, figure 2 and section 5.3). */
+/**
+ * The follower's side of AppendEntries (Raft paper, figure 2 and section 5.3). The paper gives the
+ * receiver five steps:
+ *
+ * <ol>
+ *   <li>Reject a request from an earlier term.
+ *   <li>Reject the request if the log has no entry at {@code prevIndex} with the term {@code
+ *       prevTerm}.
+ *   <li>If an existing entry conflicts with a new one, delete it and all later entries.
+ *   <li>Append the entries that are not yet in the log.
+ *   <li>Advance the commit index to the leader's, but not beyond the last new entry.
+ * </ol>
+ *
+ * <p>Step 2 ensures that two logs with the same entry also agree on all earlier entries (Log
+ * Matching). {@link Replication} is the leader's side, and {@link CommitRule} counts the responses.
+ */
 public final class AppendHandler {
 
   private AppendHandler() {}
 
-  /**
-   * Handles a request from the leader of the current term. Entries are acknowledged only once they
-   * are durable, because the leader counts the acknowledgment toward a commit.
-   */
+  /** Handles a request from the leader of the current term. */
   public static void onRequest(CoreState state, NodeId from, Message.AppendRequest request) {
     RaftLog log = state.log();
     if (state.incomingSnapshot().isInstalling()) {
       respondDuringInstall(state, from, request);
       return;
     }
-    if (!matches(state, request)) {
+    if (!matches(log, request)) { // step 2
       reject(state, from, request);
       return;
     }
+    accept(state, request); // steps 3 and 4
     long lastNew = request.prevIndex() + request.entries().size();
-    accept(state, request);
-    log.commitTo(Math.max(log.knownCommit(), Math.min(request.leaderCommit(), lastNew)));
+    log.commitTo(Math.max(log.knownCommit(), Math.min(request.leaderCommit(), lastNew))); // step 5
+    acknowledge(state, from, request, lastNew);
+  }
+
+  /** Entries are acknowledged only once they are durable, because they count toward a commit. */
+  private static void acknowledge(
+      CoreState state, NodeId from, Message.AppendRequest request, long lastNew) {
+    RaftLog log = state.log();
     long match = Math.max(lastNew, log.committed());
     var response =
         new Message.AppendResponse(state.term(), true, match, 0, 0, request.readContext());
@@ -57,12 +75,7 @@ public final class AppendHandler {
     }
   }
 
-  private static boolean matches(CoreState state, Message.AppendRequest request) {
-    RaftLog log = state.log();
-    if (state.hasBug(PlantedBug.APPEND_WITHOUT_LOG_CHECK)
-        && request.prevIndex() <= log.lastIndex()) {
-      return true;
-    }
+  private static boolean matches(RaftLog log, Message.AppendRequest request) {
     // Committed entries always match, because every later leader has them (Leader Completeness).
     return request.prevIndex() <= log.knownCommit()
         || log.matches(request.prevIndex(), request.prevTerm());
@@ -76,11 +89,10 @@ public final class AppendHandler {
    */
   private static void accept(CoreState state, Message.AppendRequest request) {
     RaftLog log = state.log();
-    boolean alwaysTruncate = state.hasBug(PlantedBug.APPEND_WITHOUT_LOG_CHECK);
     for (Entry entry : request.entries()) {
       if (entry.index() <= log.lastIndex()) {
         boolean committed = entry.index() <= log.knownCommit();
-        if (committed || (!alwaysTruncate && log.matches(entry.index(), entry.term()))) {
+        if (committed || log.matches(entry.index(), entry.term())) {
           continue;
         }
         state.truncateFrom(entry.index());
@@ -104,8 +116,8 @@ public final class AppendHandler {
   }
 
   /**
-   * Rejects a request from an earlier term. The sender learns the current term from the response
-   * and steps down.
+   * Rejects a request from an earlier term (step 1). The sender learns the current term from the
+   * response and steps down.
    */
   public static void rejectStale(CoreState state, NodeId from, Message.AppendRequest request) {
     var response = new Message.AppendResponse(state.term(), false, request.prevIndex(), 0, 0, 0);

@@ -8,8 +8,8 @@ import dev.trimaran.raft.core.model.EntryKind;
 import dev.trimaran.raft.core.model.MemberChangeException;
 import dev.trimaran.raft.core.model.MemberChangeException.Reason;
 import dev.trimaran.raft.core.model.Message;
-import dev.trimaran.raft.core.model.PlantedBug;
 import dev.trimaran.raft.core.model.View;
+import dev.trimaran.raft.core.planted.BuggyState;
 import dev.trimaran.raft.core.progress.Progress;
 import dev.trimaran.raft.core.read.LeaderReads;
 import dev.trimaran.raft.core.role.Leader;
@@ -92,7 +92,7 @@ public final class Reconfiguration {
     }
     checkNewVoters(state, leader, target.voters());
     var joint = new Configuration(target.voters(), current.voters(), target.learners());
-    append(state, leader, state.hasBug(PlantedBug.NO_JOINT_STEP) ? target : joint);
+    append(state, leader, state instanceof BuggyState buggy ? buggy.firstStep(joint) : joint);
   }
 
   private static void checkTarget(Configuration target) {

@@ -6,7 +6,6 @@ import dev.trimaran.raft.core.log.RaftLog;
 import dev.trimaran.raft.core.model.Effect;
 import dev.trimaran.raft.core.model.Input;
 import dev.trimaran.raft.core.model.Message;
-import dev.trimaran.raft.core.model.PlantedBug;
 import dev.trimaran.raft.core.model.SnapshotMeta;
 import dev.trimaran.raft.core.state.CoreState;
 import dev.trimaran.raft.core.state.IncomingSnapshot;
@@ -109,11 +108,7 @@ public final class SnapshotReceiving {
         "an installed snapshot must have been requested by the core");
     NodeId leader = incomingSnapshot.leader();
     incomingSnapshot.end();
-    state.log().reset(meta);
-    boolean keepOld = state.hasBug(PlantedBug.SURVIVES_SNAPSHOT);
-    state
-        .membership()
-        .reset(meta.index(), keepOld ? state.membership().current() : meta.configuration());
+    state.resetTo(meta);
     if (leader != null) {
       state.sendWhenTermDurable(leader, response(state, meta.index(), 0, true));
     }

@@ -10,10 +10,8 @@ import dev.trimaran.raft.core.model.Effect;
 import dev.trimaran.raft.core.model.Entry;
 import dev.trimaran.raft.core.model.HardState;
 import dev.trimaran.raft.core.model.Message;
-import dev.trimaran.raft.core.model.PlantedBug;
 import dev.trimaran.raft.core.model.RaftLimits;
 import dev.trimaran.raft.core.model.Restored;
-import dev.trimaran.raft.core.model.Settings;
 import dev.trimaran.raft.core.model.SnapshotMeta;
 import dev.trimaran.raft.core.quorum.Quorum;
 import dev.trimaran.raft.core.role.Follower;
@@ -27,13 +25,14 @@ import org.jspecify.annotations.Nullable;
  * The complete Raft state of one node: its term, vote, role, log and membership. It also holds the
  * effects (actions for the caller to perform) that the current step has produced so far. A step is
  * the processing of one input.
+ *
+ * <p>The only subclass is {@code planted.BuggyState}, which tests and the course use.
  */
-public final class CoreState {
+public class CoreState {
 
   private final NodeId self;
   private final RaftLimits limits;
   private final Randomness randomness;
-  private final Set<PlantedBug> bugs;
   private final RaftLog log;
   private final ConfigurationHistory membership;
   private final EffectQueue out;
@@ -48,13 +47,12 @@ public final class CoreState {
 
   public CoreState(
       NodeId self,
-      Settings settings,
+      RaftLimits limits,
       Configuration initial,
       Restored restored,
       Randomness randomness) {
     this.self = self;
-    this.limits = settings.limits();
-    this.bugs = settings.bugs();
+    this.limits = limits;
     this.randomness = randomness;
     term = restored.hardState().term();
     vote = restored.hardState().vote();
@@ -104,15 +102,22 @@ public final class CoreState {
   }
 
   public Quorum quorum() {
-    if (hasBug(PlantedBug.IN_FORCE_AT_COMMIT)) {
-      return Quorum.of(membership.at(log.knownCommit()));
-    }
     return membership.quorum();
   }
 
   /** Returns whether this node knows that its current configuration is committed. */
   public boolean isConfigurationCommitted() {
     return membership.index() <= log.knownCommit();
+  }
+
+  /** Returns whether this node was a voter until a configuration that may still be uncommitted. */
+  public boolean wasVoterBeforeUncommittedChange() {
+    return !isConfigurationCommitted() && membership.previous().isVoter(self);
+  }
+
+  /** Returns whether a candidate's log is at least as up to date as this node's (section 5.4.1). */
+  public boolean isCandidateUpToDate(Message.VoteRequest request) {
+    return log.isUpToDate(request.lastIndex(), request.lastTerm());
   }
 
   public EffectQueue out() {
@@ -135,7 +140,7 @@ public final class CoreState {
     return role;
   }
 
-  void role(RoleState newRole) {
+  protected void role(RoleState newRole) {
     role = newRole;
   }
 
@@ -150,10 +155,6 @@ public final class CoreState {
 
   public void transfer(@Nullable PendingTransfer newTransfer) {
     transfer = newTransfer;
-  }
-
-  public boolean hasBug(PlantedBug bug) {
-    return bugs.contains(bug);
   }
 
   /**
@@ -198,7 +199,8 @@ public final class CoreState {
     }
   }
 
-  void clearVote() {
+  /** Breaks the rule of one vote per term. Only a planted bug calls this method. */
+  protected void clearVote() {
     vote = null;
   }
 
@@ -209,11 +211,13 @@ public final class CoreState {
 
   public void truncateFrom(long index) {
     log.truncateFrom(index);
-    Configuration truncated = membership.current();
     membership.truncatedFrom(index);
-    if (hasBug(PlantedBug.SURVIVES_TRUNCATION)) {
-      membership.reset(index - 1, truncated);
-    }
+  }
+
+  /** Replaces the log and the configuration with those of an installed snapshot. */
+  public void resetTo(SnapshotMeta snapshot) {
+    log.reset(snapshot);
+    membership.reset(snapshot.index(), snapshot.configuration());
   }
 
   /**
@@ -222,10 +226,6 @@ public final class CoreState {
    * another node (Raft paper, figure 2).
    */
   public void sendWhenDurable(NodeId to, Message message) {
-    if (hasBug(PlantedBug.REPLY_BEFORE_PERSIST)) {
-      out.send(to, message);
-      return;
-    }
     boolean unissued = hardStateChanged || log.hasUnsubmittedEntries();
     out.sendAfter(unissued ? out.lastIssuedSequence() + 1 : out.lastIssuedSequence(), to, message);
   }

@@ -4,7 +4,6 @@ import dev.trimaran.base.Checks;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.raft.core.model.Effect;
 import dev.trimaran.raft.core.model.Message;
-import dev.trimaran.raft.core.model.PlantedBug;
 import dev.trimaran.raft.core.model.Refusal;
 import dev.trimaran.raft.core.role.Candidate;
 import dev.trimaran.raft.core.role.Follower;
@@ -38,9 +37,6 @@ public final class Transitions {
    */
   public static void follow(CoreState state, @Nullable NodeId leader) {
     rejectPendingReads(state);
-    if (state.hasBug(PlantedBug.VOTE_CLEARED_ON_STEP_DOWN)) {
-      state.clearVote();
-    }
     state.role(new Follower(leader, state.randomTimeout()));
     finishTransferIfLeaderKnown(state);
   }
