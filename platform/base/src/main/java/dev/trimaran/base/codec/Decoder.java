@@ -63,18 +63,7 @@ public final class Decoder {
 
   /** Reads a varint of up to 64 bits. */
   public long varint() throws DecodeException {
-    long result = 0;
-    for (int shift = 0; shift < 64; shift += 7) {
-      int next = u8();
-      if (shift == 63 && next > 1) {
-        break;
-      }
-      result |= (long) (next & 0x7f) << shift;
-      if (next < 0x80) {
-        return result;
-      }
-    }
-    throw new DecodeException("varint is longer than 64 bits", frame.position());
+    return Varints.read(frame);
   }
 
   /**

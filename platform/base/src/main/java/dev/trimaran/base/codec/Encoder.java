@@ -68,15 +68,10 @@ public class Encoder {
     return this;
   }
 
-  /** Writes an unsigned integer in 1 to 10 bytes, seven bits per byte, lowest bits first. */
+  /** Writes an unsigned integer as a {@linkplain Varints varint}. */
   public Encoder varint(long value) {
-    reserve(10);
-    long rest = value;
-    while ((rest & ~0x7fL) != 0) {
-      bytes[size++] = (byte) (rest | 0x80);
-      rest >>>= 7;
-    }
-    bytes[size++] = (byte) rest;
+    reserve(Varints.size(value));
+    size = Varints.write(bytes, size, value);
     return this;
   }
 

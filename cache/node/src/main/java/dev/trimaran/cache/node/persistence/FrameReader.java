@@ -1,5 +1,7 @@
 package dev.trimaran.cache.node.persistence;
 
+import dev.trimaran.base.codec.DecodeException;
+import dev.trimaran.base.codec.Varints;
 import dev.trimaran.base.port.DiskFile;
 import dev.trimaran.cache.core.model.Arguments;
 import java.io.IOException;
@@ -156,15 +158,13 @@ final class FrameReader {
     return true;
   }
 
+  /** Returns a negative number if the varint is malformed or too large. */
   private static int varint(ByteBuffer from) {
-    int result = 0;
-    for (int shift = 0; shift < 32 && from.hasRemaining(); shift += 7) {
-      int next = from.get();
-      result |= (next & 0x7f) << shift;
-      if (next >= 0) {
-        return result;
-      }
+    try {
+      long value = Varints.read(from);
+      return value == (int) value ? (int) value : -1;
+    } catch (DecodeException _) {
+      return -1;
     }
-    return -1;
   }
 }

@@ -30,16 +30,6 @@ final class ExactEncoder extends Encoder {
   }
 
   @Override
-  public Encoder varint(long value) {
-    long rest = value;
-    while ((rest & ~0x7fL) != 0) {
-      u8((int) rest | 0x80);
-      rest >>>= 7;
-    }
-    return u8((int) rest);
-  }
-
-  @Override
   public Encoder bytes(ByteBuffer data) {
     if (!isMeasuring) {
       return super.bytes(data);

@@ -1,9 +1,9 @@
 package dev.trimaran.events.node.api;
 
-import static dev.trimaran.events.node.api.ReplyBuffer.varintBytes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.base.codec.Encoder;
+import dev.trimaran.base.codec.Varints;
 import dev.trimaran.events.core.model.ContentType;
 import dev.trimaran.events.core.model.EventId;
 import dev.trimaran.events.core.model.RecordedEvent;
@@ -59,7 +59,7 @@ final class EventEncoder {
     long position = read == null ? 0 : Positions.toClient(read.position());
     int eventBytes = event == null ? 0 : size(event, eventFields);
     int linkBytes = link == null ? 0 : size(link, linkFields);
-    int inner = 1 + varintBytes(position);
+    int inner = 1 + Varints.size(position);
     inner += event == null ? 0 : fieldSize(eventBytes);
     inner += link == null ? 0 : fieldSize(linkBytes);
     out.begin(fieldSize(inner), insertedBytes(event) + insertedBytes(link));
@@ -96,7 +96,7 @@ final class EventEncoder {
 
   /** Returns the size of a length-delimited field, including its tag and length prefix. */
   private static int fieldSize(int bytes) {
-    return 1 + varintBytes(bytes) + bytes;
+    return 1 + Varints.size(bytes) + bytes;
   }
 
   private int size(RecordedEvent event, SharedFields shared) {
@@ -104,8 +104,8 @@ final class EventEncoder {
     return fieldSize(idBytes(event.event().id()))
         + shared.streamField.length
         + 1
-        + varintBytes(event.revision())
-        + 2 * (1 + varintBytes(Positions.toClient(event.position())))
+        + Varints.size(event.revision())
+        + 2 * (1 + Varints.size(Positions.toClient(event.position())))
         + shared.kindFields.length
         + shared.createdField.length
         + fieldSize(event.event().metadata().length)
@@ -139,7 +139,7 @@ final class EventEncoder {
   }
 
   private static int structuredBytes(EventId id) {
-    return 2 + varintBytes(id.high()) + varintBytes(id.low());
+    return 2 + Varints.size(id.high()) + Varints.size(id.low());
   }
 
   private void id(EventId id, ReplyBuffer out) {

@@ -3,6 +3,7 @@ package dev.trimaran.events.node.api;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.MessageLite;
 import dev.trimaran.base.Checks;
+import dev.trimaran.base.codec.Varints;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -154,15 +155,7 @@ final class ReplyBuffer {
   }
 
   void varint(long value) {
-    byte[] out = bytes;
-    int at = size;
-    long rest = value;
-    while ((rest & ~0x7fL) != 0) {
-      out[at++] = (byte) (rest | 0x80);
-      rest >>>= 7;
-    }
-    out[at] = (byte) rest;
-    size = at + 1;
+    size = Varints.write(bytes, size, value);
   }
 
   static int insertedBytes(byte[] payload) {
@@ -183,7 +176,4 @@ final class ReplyBuffer {
   }
 
   /** Returns the number of bytes that {@link #varint} writes for a value. */
-  static int varintBytes(long value) {
-    return (70 - Long.numberOfLeadingZeros(value | 1)) / 7;
-  }
 }

@@ -1,5 +1,6 @@
 package dev.trimaran.cache.core.commands.list;
 
+import dev.trimaran.base.codec.Varints;
 import dev.trimaran.cache.core.store.packed.Bytes;
 import dev.trimaran.cache.core.store.packed.View;
 import java.util.Arrays;
@@ -80,7 +81,7 @@ final class Chunk {
 
   /** Returns the encoded size of an element of the given length. */
   static int size(int length) {
-    return length + 2 * lengthSize(length);
+    return length + 2 * Varints.size(length);
   }
 
   boolean hasRoom(int length) {
@@ -190,7 +191,7 @@ final class Chunk {
 
   View view(int at, View into) {
     int length = length(at);
-    return into.of(data, at + lengthSize(length), length);
+    return into.of(data, at + Varints.size(length), length);
   }
 
   /** Returns whether the element at {@code at} equals {@code wanted}. */
@@ -199,48 +200,22 @@ final class Chunk {
     if (length != wanted.length()) {
       return false;
     }
-    int from = at + lengthSize(length);
+    int from = at + Varints.size(length);
     return Arrays.equals(
         data, from, from + length, wanted.array(), wanted.offset(), wanted.offset() + length);
   }
 
   private int length(int at) {
-    if (data[at] >= 0) {
-      return data[at];
-    }
-    int length = 0;
-    int shift = 0;
-    int from = at;
-    while (true) {
-      byte octet = data[from++];
-      length |= (octet & 0x7F) << shift;
-      if (octet >= 0) {
-        return length;
-      }
-      shift += 7;
-    }
-  }
-
-  private static int lengthSize(int length) {
-    int bytes = 1;
-    for (int rest = length >>> 7; rest > 0; rest >>>= 7) {
-      bytes++;
-    }
-    return bytes;
+    return Varints.readInt(data, at);
   }
 
   private void write(int at, View element) {
     int length = element.length();
-    int bytes = lengthSize(length);
-    int last = at + size(length) - 1;
-    int rest = length;
-    for (int i = 0; i < bytes; i++) {
-      byte octet = (byte) (rest & 0x7F | (i < bytes - 1 ? 0x80 : 0));
-      data[at + i] = octet;
-      data[last - i] = octet;
-      rest >>>= 7;
+    int body = Varints.write(data, at, length);
+    System.arraycopy(element.array(), element.offset(), data, body, length);
+    for (int from = body - 1, to = body + length; from >= at; from--, to++) {
+      data[to] = data[from];
     }
-    System.arraycopy(element.array(), element.offset(), data, at + bytes, length);
   }
 
   /**

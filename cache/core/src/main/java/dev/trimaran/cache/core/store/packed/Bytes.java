@@ -86,38 +86,4 @@ public final class Bytes {
     mixed = (mixed ^ (mixed >>> 27)) * 0x94D049BB133111EBL;
     return mixed ^ (mixed >>> 31);
   }
-
-  // Lengths are varints: seven bits per byte, low bits first, high bit set if more follow.
-
-  static int lengthSize(int value) {
-    return value < 1 << 7 ? 1 : value < 1 << 14 ? 2 : value < 1 << 21 ? 3 : value < 1 << 28 ? 4 : 5;
-  }
-
-  /** Writes a length, and returns the offset after it. */
-  static int writeLength(byte[] array, int at, int value) {
-    int rest = value;
-    int to = at;
-    while ((rest & ~0x7F) != 0) {
-      array[to++] = (byte) (rest | 0x80);
-      rest >>>= 7;
-    }
-    array[to++] = (byte) rest;
-    return to;
-  }
-
-  static int readLength(byte[] array, int at) {
-    int first = array[at];
-    if (first >= 0) {
-      return first;
-    }
-    int value = first & 0x7F;
-    int from = at;
-    for (int shift = 7; ; shift += 7) {
-      int next = array[++from];
-      value |= (next & 0x7F) << shift;
-      if (next >= 0) {
-        return value;
-      }
-    }
-  }
 }

@@ -1,5 +1,6 @@
 package dev.trimaran.cache.core.store.packed;
 
+import dev.trimaran.base.codec.Varints;
 import java.util.Arrays;
 
 /**
@@ -36,8 +37,8 @@ public final class PackedList {
 
   /** Points the view at the element at {@code at}. */
   public View view(int at, View into) {
-    int length = Bytes.readLength(data, at);
-    return into.of(data, at + Bytes.lengthSize(length), length);
+    int length = Varints.readInt(data, at);
+    return into.of(data, at + Varints.size(length), length);
   }
 
   /** Returns the offset of the element after the one at {@code at}. */
@@ -45,8 +46,8 @@ public final class PackedList {
     if (data[at] >= 0) {
       return at + 1 + data[at];
     }
-    int length = Bytes.readLength(data, at);
-    return at + Bytes.lengthSize(length) + length;
+    int length = Varints.readInt(data, at);
+    return at + Varints.size(length) + length;
   }
 
   /**
@@ -58,8 +59,8 @@ public final class PackedList {
     int length = wanted.length();
     int at = 0;
     while (at < end) {
-      int found = Bytes.readLength(data, at);
-      int body = at + Bytes.lengthSize(found);
+      int found = Varints.readInt(data, at);
+      int body = at + Varints.size(found);
       if (found == length && Bytes.rangeEquals(data, body, length, wanted)) {
         return at;
       }
@@ -83,7 +84,7 @@ public final class PackedList {
   /** Inserts an element before the element at offset {@code at}. */
   public void insert(int at, View element) {
     int length = element.length();
-    int size = Bytes.lengthSize(length) + length;
+    int size = Varints.size(length) + length;
     uniformSize = count == 0 || uniformSize == size ? size : 0;
     int body = openGap(at, size, length);
     System.arraycopy(element.array(), element.offset(), data, body, length);
@@ -119,12 +120,12 @@ public final class PackedList {
   public void replace(int at, View element) {
     int length = element.length();
     int old = next(at) - at;
-    int size = Bytes.lengthSize(length) + length;
+    int size = Varints.size(length) + length;
     uniformSize = uniformSize == size ? size : 0;
     if (size < old) {
       closeGap(at, old - size);
     }
-    int body = size > old ? openGap(at, size - old, length) : Bytes.writeLength(data, at, length);
+    int body = size > old ? openGap(at, size - old, length) : Varints.write(data, at, length);
     System.arraycopy(element.array(), element.offset(), data, body, length);
   }
 
@@ -157,7 +158,7 @@ public final class PackedList {
     }
     System.arraycopy(data, at, data, at + extraBytes, end - at);
     end += extraBytes;
-    return Bytes.writeLength(data, at, length);
+    return Varints.write(data, at, length);
   }
 
   private void closeGap(int at, int bytes) {

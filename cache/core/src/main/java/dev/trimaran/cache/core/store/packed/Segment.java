@@ -1,6 +1,7 @@
 package dev.trimaran.cache.core.store.packed;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.base.codec.Varints;
 import dev.trimaran.cache.core.model.LittleEndian;
 import java.util.Arrays;
 
@@ -399,31 +400,31 @@ final class Segment {
   // Access to one record, identified by its offset in data.
 
   private boolean hasKey(int at, View key) {
-    int head = Bytes.readLength(data, at);
+    int head = Varints.readInt(data, at);
     if (head >>> 1 != key.length()) {
       return false;
     }
-    int from = at + Bytes.lengthSize(head);
-    int body = from + Bytes.lengthSize(Bytes.readLength(data, from));
+    int from = at + Varints.size(head);
+    int body = from + Varints.size(Varints.readInt(data, from));
     return (head & 1) == 0
         ? Bytes.rangeEquals(data, body, key.length(), key)
         : Bytes.rangeEquals(largeRecord(body), 0, key.length(), key);
   }
 
   private View viewKey(int at, View into) {
-    int head = Bytes.readLength(data, at);
-    int from = at + Bytes.lengthSize(head);
-    int body = from + Bytes.lengthSize(Bytes.readLength(data, from));
+    int head = Varints.readInt(data, at);
+    int from = at + Varints.size(head);
+    int body = from + Varints.size(Varints.readInt(data, from));
     return (head & 1) == 0
         ? into.of(data, body, head >>> 1)
         : into.of(largeRecord(body), 0, head >>> 1);
   }
 
   private View viewValue(int at, View into) {
-    int head = Bytes.readLength(data, at);
-    int from = at + Bytes.lengthSize(head);
-    int length = Bytes.readLength(data, from);
-    int body = from + Bytes.lengthSize(length);
+    int head = Varints.readInt(data, at);
+    int from = at + Varints.size(head);
+    int length = Varints.readInt(data, from);
+    int body = from + Varints.size(length);
     int key = head >>> 1;
     return (head & 1) == 0
         ? into.of(data, body + key, length)
@@ -432,17 +433,17 @@ final class Segment {
 
   /** Returns the size in {@code data} of the record at {@code at}. */
   private int size(int at) {
-    int head = Bytes.readLength(data, at);
-    int key = Bytes.lengthSize(head);
-    int value = Bytes.readLength(data, at + key);
-    return key + Bytes.lengthSize(value) + ((head & 1) == 0 ? (head >>> 1) + value : Integer.BYTES);
+    int head = Varints.readInt(data, at);
+    int key = Varints.size(head);
+    int value = Varints.readInt(data, at + key);
+    return key + Varints.size(value) + ((head & 1) == 0 ? (head >>> 1) + value : Integer.BYTES);
   }
 
   /** Returns the size in {@code data} of a record with this key and value. */
   private static int size(View key, View value) {
     boolean big = isLarge(key, value);
-    return Bytes.lengthSize(key.length() * 2 + (big ? 1 : 0))
-        + Bytes.lengthSize(value.length())
+    return Varints.size(key.length() * 2 + (big ? 1 : 0))
+        + Varints.size(value.length())
         + (big ? Integer.BYTES : key.length() + value.length());
   }
 
@@ -452,8 +453,8 @@ final class Segment {
 
   private void write(int at, View key, View value) {
     boolean big = isLarge(key, value);
-    int from = Bytes.writeLength(data, at, key.length() * 2 + (big ? 1 : 0));
-    int body = Bytes.writeLength(data, from, value.length());
+    int from = Varints.write(data, at, key.length() * 2 + (big ? 1 : 0));
+    int body = Varints.write(data, from, value.length());
     if (big) {
       LittleEndian.putInt(data, body, large.add(key, value));
       return;
@@ -476,11 +477,10 @@ final class Segment {
 
   /** Frees the separate array of a record, if it is a large record. */
   private void dropLarge(int at) {
-    int head = Bytes.readLength(data, at);
+    int head = Varints.readInt(data, at);
     if ((head & 1) != 0) {
-      int from = at + Bytes.lengthSize(head);
-      large.remove(
-          LittleEndian.getInt(data, from + Bytes.lengthSize(Bytes.readLength(data, from))));
+      int from = at + Varints.size(head);
+      large.remove(LittleEndian.getInt(data, from + Varints.size(Varints.readInt(data, from))));
     }
   }
 
@@ -490,15 +490,15 @@ final class Segment {
    */
   boolean overwriteLarge(int slot, View key, View value) {
     int at = record(slot);
-    int head = Bytes.readLength(data, at);
+    int head = Varints.readInt(data, at);
     if ((head & 1) == 0) {
       return false;
     }
-    int from = at + Bytes.lengthSize(head);
-    if (Bytes.readLength(data, from) != value.length()) {
+    int from = at + Varints.size(head);
+    if (Varints.readInt(data, from) != value.length()) {
       return false;
     }
-    byte[] bytes = largeRecord(from + Bytes.lengthSize(value.length()));
+    byte[] bytes = largeRecord(from + Varints.size(value.length()));
     System.arraycopy(value.array(), value.offset(), bytes, key.length(), value.length());
     return true;
   }
