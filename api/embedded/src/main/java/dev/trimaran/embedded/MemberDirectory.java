@@ -1,22 +1,20 @@
 package dev.trimaran.embedded;
 
+import dev.trimaran.base.file.FileTrees;
 import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -137,13 +135,9 @@ final class MemberDirectory implements AutoCloseable {
     try {
       lock.close();
       if (isTemporary) {
-        try (Stream<Path> files = Files.walk(parent)) {
-          for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-            Files.deleteIfExists(file);
-          }
-        }
+        FileTrees.delete(parent);
       }
-    } catch (IOException | UncheckedIOException e) {
+    } catch (IOException e) {
       LOG.warn("cannot release {}: {}", path, e.toString());
     } finally {
       CLAIMED.remove(path);

@@ -1,15 +1,14 @@
 package dev.trimaran.learn.batch;
 
+import dev.trimaran.base.file.FileTrees;
 import dev.trimaran.learn.batch.Result.Outcome;
 import dev.trimaran.learn.grader.Week;
-import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -40,8 +39,10 @@ public record Batch(long firstSeed, long seedCount, Duration timeout) {
         results.addAll(runWorker(command(project, scratch, results.size(), weeks), scratch));
       }
     } finally {
-      try (Stream<Path> files = Files.walk(scratch)) {
-        files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
+      try {
+        FileTrees.delete(scratch);
+      } catch (IOException _) {
+        // A file that the student's code has made undeletable must not cost the results.
       }
     }
     return List.copyOf(results.subList(0, steps));

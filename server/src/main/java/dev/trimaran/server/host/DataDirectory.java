@@ -1,12 +1,12 @@
 package dev.trimaran.server.host;
 
 import dev.trimaran.base.file.DurableFiles;
+import dev.trimaran.base.file.FileTrees;
 import dev.trimaran.io.disk.FileDisk;
 import dev.trimaran.server.tls.ServerTls;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 
@@ -70,7 +70,7 @@ public final class DataDirectory {
       DurableFiles.syncDirectory(directory);
       for (Path file : content(directory)) {
         if (!file.endsWith(MARKER_FILE)) {
-          delete(file);
+          FileTrees.delete(file);
         }
       }
     }
@@ -90,14 +90,6 @@ public final class DataDirectory {
       return files
           .filter(file -> !NON_DATA_FILES.contains(String.valueOf(file.getFileName())))
           .toList();
-    }
-  }
-
-  private static void delete(Path root) throws IOException {
-    try (var files = Files.walk(root)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
     }
   }
 }

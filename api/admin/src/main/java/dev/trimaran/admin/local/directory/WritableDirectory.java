@@ -8,9 +8,9 @@ import dev.trimaran.admin.local.layout.Layout.Member;
 import dev.trimaran.admin.local.layout.NodeProcess;
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.file.DurableFiles;
+import dev.trimaran.base.file.FileTrees;
 import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryNotEmptyException;
@@ -20,12 +20,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
-import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The directory of a local cluster, with the files and operations that only its administration
@@ -224,11 +222,9 @@ public final class WritableDirectory extends ClusterDirectory {
    */
   public static void clear(Path data) throws IOException {
     for (int attempt = 1; Files.exists(data); attempt++) {
-      try (Stream<Path> files = Files.walk(data)) {
-        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-          Files.deleteIfExists(file);
-        }
-      } catch (UncheckedIOException | NoSuchFileException | DirectoryNotEmptyException e) {
+      try {
+        FileTrees.delete(data);
+      } catch (NoSuchFileException | DirectoryNotEmptyException e) {
         if (attempt == MAX_DELETE_ATTEMPTS) {
           throw e;
         }

@@ -1,6 +1,7 @@
 package dev.trimaran.chaos.process.cluster;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.base.file.FileTrees;
 import dev.trimaran.chaos.process.cluster.Node.State;
 import dev.trimaran.events.client.gossip.MemberInfo;
 import java.io.IOException;
@@ -299,7 +300,7 @@ public final class ClusterUnderTest implements AutoCloseable {
   /** Deletes the data directory of a stopped server. */
   public void wipe(ServerProcess server) throws IOException {
     Checks.that(!server.isAlive(), "only a stopped server can be wiped");
-    ServerGroup.delete(layout.dataDirectory(node(server).number()));
+    FileTrees.delete(layout.dataDirectory(node(server).number()));
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.trimaran.chaos.process.cluster;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.trimaran.base.file.FileTrees;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
@@ -10,7 +11,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -178,20 +178,7 @@ public final class ServerGroup implements AutoCloseable {
 
   /** Deletes the logs and data. The servers must have exited. */
   public void deleteFiles() throws IOException {
-    delete(directory);
-  }
-
-  static void delete(Path tree) throws IOException {
-    if (!Files.exists(tree)) {
-      return;
-    }
-    List<Path> paths;
-    try (var walk = Files.walk(tree)) {
-      paths = walk.sorted(Comparator.reverseOrder()).toList();
-    }
-    for (Path path : paths) {
-      Files.deleteIfExists(path);
-    }
+    FileTrees.delete(directory);
   }
 
   private void killAll() {
