@@ -3,19 +3,19 @@ package dev.trimaran.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.base.file.HomePaths;
+import dev.trimaran.base.net.HttpRequests;
 import dev.trimaran.base.tls.Tls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.net.HttpURLConnection;
-import java.net.Proxy;
 import java.net.URI;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +32,7 @@ final class HealthCheck {
   private static final String CERT = "--tls-cert";
   private static final String KEY = "--tls-key";
   private static final String SKIP_VERIFY = "--tls-skip-verify";
-  private static final int TIMEOUT_MS = 5_000;
+  private static final Duration TIMEOUT = Duration.ofMillis(5_000);
   private static final int MAX_BODY_BYTES = 4 << 10;
 
   private HealthCheck() {}
@@ -104,13 +104,8 @@ final class HealthCheck {
 
   private static int check(String url, @Nullable Tls tls, PrintStream out, PrintStream err) {
     try {
-      var http = (HttpURLConnection) URI.create(url).toURL().openConnection(Proxy.NO_PROXY);
-      if (tls != null) {
-        ((HttpsURLConnection) http).setSSLSocketFactory(tls.context().getSocketFactory());
-      }
-      http.setConnectTimeout(TIMEOUT_MS);
-      http.setReadTimeout(TIMEOUT_MS);
-      http.setInstanceFollowRedirects(false);
+      HttpURLConnection http =
+          HttpRequests.prepare(URI.create(url), tls == null ? null : tls.context(), TIMEOUT);
       int status = http.getResponseCode();
       if (status / 100 == 2) {
         out.println("healthy");

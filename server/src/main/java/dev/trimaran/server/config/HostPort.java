@@ -1,5 +1,6 @@
 package dev.trimaran.server.config;
 
+import dev.trimaran.base.codec.Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -61,32 +62,22 @@ public record HostPort(String host, int port, Scheme scheme) {
     if (rest.endsWith("/")) {
       rest = rest.substring(0, rest.length() - 1);
     }
-    int colon = rest.lastIndexOf(':');
-    if (colon < 0) {
+    if (!rest.contains(":")) {
       throw new ConfigException("%s is '%s', which has no port".formatted(settingName, text));
     }
-    String host = rest.substring(0, colon);
-    if (host.startsWith("[") && host.endsWith("]")) {
-      host = host.substring(1, host.length() - 1);
-    } else if (host.indexOf(':') >= 0) {
+    Address address;
+    try {
+      address = Address.parse(rest);
+    } catch (IllegalArgumentException _) {
+      throw new ConfigException(
+          "%s is '%s', whose port is not a number from 0 to 65535".formatted(settingName, text));
+    }
+    String host = address.host();
+    if (host.contains(":") && !rest.startsWith("[" + host + "]")) {
       throw new ConfigException(
           "%s is '%s'; write an IPv6 address in brackets: [::1]:2379".formatted(settingName, text));
     }
-    return new HostPort(
-        host.isEmpty() ? "0.0.0.0" : host, port(settingName, text, rest, colon), scheme);
-  }
-
-  private static int port(String settingName, String text, String rest, int colon) {
-    try {
-      int port = Integer.parseInt(rest.substring(colon + 1));
-      if (port >= 0 && port <= 65_535) {
-        return port;
-      }
-    } catch (NumberFormatException e) {
-      // reported below with the whole address
-    }
-    throw new ConfigException(
-        "%s is '%s', whose port is not a number from 0 to 65535".formatted(settingName, text));
+    return new HostPort(host.isEmpty() ? "0.0.0.0" : host, address.port(), scheme);
   }
 
   /** Returns this address with another scheme. */
@@ -137,6 +128,6 @@ public record HostPort(String host, int port, Scheme scheme) {
 
   @Override
   public String toString() {
-    return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;
+    return Address.format(host, port);
   }
 }

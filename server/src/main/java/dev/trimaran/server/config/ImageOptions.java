@@ -145,11 +145,6 @@ final class ImageOptions {
     }
   }
 
-  /** Formats {@code host:port}, with brackets around an IPv6 address. */
-  static String address(String host, String port) {
-    return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
-  }
-
   Map<Setting, Value> settings() {
     return settings;
   }

@@ -1,5 +1,6 @@
 package dev.trimaran.server.config;
 
+import dev.trimaran.base.codec.Address;
 import dev.trimaran.base.file.PemFile;
 import dev.trimaran.base.tls.CertificateNames;
 import java.io.IOException;
@@ -159,22 +160,22 @@ final class KurrentImage {
   private void configureAddresses(String hostName) {
     String port = options.text("2113", "NODE_PORT", "HTTP_PORT");
     String bound = options.text("0.0.0.0", "NODE_IP", "EXT_IP");
-    options.set(Setting.EVENTS_LISTEN, ImageOptions.address(bound, port));
+    options.set(Setting.EVENTS_LISTEN, Address.format(bound, port));
     String ownHost = options.text(reachable(bound, hostName), "NODE_HOST_ADVERTISE_AS");
     options.set(
         Setting.EVENTS_ADVERTISE,
-        ImageOptions.address(
+        Address.format(
             options.text(ownHost, "ADVERTISE_HOST_TO_CLIENT_AS"),
             options.text(
                 port, "ADVERTISE_NODE_PORT_TO_CLIENT_AS", "ADVERTISE_HTTP_PORT_TO_CLIENT_AS")));
     String peerPort = options.text("1112", "REPLICATION_PORT", "INT_TCP_PORT");
     String size = options.text("1", "CLUSTER_SIZE");
     if (size.equals("1")) {
-      options.set(Setting.PEER_LISTEN, ImageOptions.address("127.0.0.1", peerPort));
+      options.set(Setting.PEER_LISTEN, Address.format("127.0.0.1", peerPort));
       return;
     }
     String peerBound = options.text("0.0.0.0", "REPLICATION_IP", "INT_IP");
-    options.set(Setting.PEER_LISTEN, ImageOptions.address(peerBound, peerPort));
+    options.set(Setting.PEER_LISTEN, Address.format(peerBound, peerPort));
     String self =
         options.text(
             reachable(peerBound, ownHost),
@@ -184,7 +185,7 @@ final class KurrentImage {
     options.set(
         Setting.CLUSTER_INITIAL,
         hosts(self, size).stream()
-            .map(host -> host + "=" + ImageOptions.address(host, peerPort))
+            .map(host -> host + "=" + Address.format(host, peerPort))
             .collect(Collectors.joining(",")));
   }
 

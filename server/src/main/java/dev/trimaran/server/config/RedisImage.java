@@ -1,5 +1,6 @@
 package dev.trimaran.server.config;
 
+import dev.trimaran.base.codec.Address;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -127,7 +128,7 @@ final class RedisImage {
     }
     boolean remote = options.isOn(true, "ALLOW_REMOTE_CONNECTIONS");
     String host = options.text(remote ? "0.0.0.0" : "127.0.0.1", "bind");
-    options.set(Setting.CACHE_LISTEN, ImageOptions.address(host, port));
+    options.set(Setting.CACHE_LISTEN, Address.format(host, port));
     // A requirepass flag on the real command line has already been rejected. Any value found here
     // comes from an environment variable such as REDIS_ARGS, which is not visible in the process
     // list.

@@ -187,15 +187,16 @@ final class Purity {
   }
 
   /**
-   * File channels are allowed, because the JDK has no other way to sync a directory. The comparison
-   * of values only inspects an application's URLs and atomic references.
+   * The package {@code net} prepares connections for clients. File channels are allowed, because
+   * the JDK has no other way to sync a directory. The comparison of values only inspects an
+   * application's URLs and atomic references.
    */
   private static ArchRule withoutConcurrencyOrNetwork(String base) {
     return ArchRuleDefinition.noClasses()
         .that()
         .resideInAPackage(base + "..")
         .and()
-        .resideOutsideOfPackages(base + ".tls", base + ".hosting", base + ".memory")
+        .resideOutsideOfPackages(base + ".tls", base + ".hosting", base + ".memory", base + ".net")
         .and()
         .doNotHaveFullyQualifiedName(base + ".reflect.Comparison")
         .should()

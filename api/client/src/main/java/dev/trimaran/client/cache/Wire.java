@@ -1,5 +1,6 @@
 package dev.trimaran.client.cache;
 
+import dev.trimaran.base.codec.Address;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.transport.ClientConfigs;
 import java.io.EOFException;
@@ -44,9 +45,9 @@ final class Wire {
 
   /** Starts to connect. */
   Wire(String address, Credentials credentials) throws IOException {
-    int colon = address.lastIndexOf(':');
-    String host = address.substring(0, colon).replaceAll("[\\[\\]]", "");
-    var target = new InetSocketAddress(host, Integer.parseInt(address.substring(colon + 1)));
+    Address node = Address.parse(address);
+    String host = node.host();
+    var target = new InetSocketAddress(host, node.port());
     if (target.isUnresolved()) {
       throw new UnknownHostException(host);
     }

@@ -1,6 +1,7 @@
 package dev.trimaran.client.discovery;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.base.codec.Address;
 import dev.trimaran.base.tls.ClientTls;
 import dev.trimaran.client.cache.RingReply;
 import dev.trimaran.client.cache.SingleRequest;
@@ -192,7 +193,11 @@ public final class SeedNode {
       return address;
     }
     return advertised(service).stream()
-        .map(each -> isWildcard(each) && isDirect() ? host(address) + ":" + port(each) : each)
+        .filter(Endpoints::isAddress)
+        .map(each ->
+            isWildcard(each) && isDirect()
+                ? Address.format(host(address), Address.parse(each).port())
+                : each)
         .filter(this::isUsable)
         .findFirst()
         .orElseThrow(() ->
@@ -219,7 +224,7 @@ public final class SeedNode {
   /** Returns whether the node was reached at a port number that it knows as its own. */
   private boolean isDirect() {
     return list(report.get(String.valueOf(report.get("responder")))).stream()
-        .anyMatch(each -> port(String.valueOf(each)).equals(port(address)));
+        .anyMatch(each -> String.valueOf(each).endsWith(":" + Address.parse(address).port()));
   }
 
   private boolean isUsable(String other) {
@@ -275,8 +280,9 @@ public final class SeedNode {
   }
 
   private static String gossipAddress(Map<?, ?> member) {
-    String host = String.valueOf(member.get("httpEndPointIp"));
-    return (host.contains(":") ? "[" + host + "]" : host) + ":" + member.get("httpEndPointPort");
+    return Address.format(
+        String.valueOf(member.get("httpEndPointIp")),
+        String.valueOf(member.get("httpEndPointPort")));
   }
 
   private static List<?> list(@Nullable Object value) {
@@ -284,19 +290,15 @@ public final class SeedNode {
   }
 
   private static String host(String address) {
-    return address.replaceFirst(":\\d+$", "");
-  }
-
-  private static String port(String address) {
-    return address.substring(address.lastIndexOf(':') + 1);
+    return Address.parse(address).host();
   }
 
   private static boolean isWildcard(String address) {
-    return host(address).matches("0\\.0\\.0\\.0|\\[[0:]+]");
+    return host(address).matches("0\\.0\\.0\\.0|[0:]*:[0:]*");
   }
 
   private static boolean isLoopback(String address) {
-    return host(address).matches("(?i)localhost|127\\.[\\d.]+|\\[[0:]+1]");
+    return host(address).matches("(?i)localhost|127\\.[\\d.]+|[0:]*:[0:]*1");
   }
 
   private static TrimaranException unsupported(String message) {

@@ -1,5 +1,6 @@
 package dev.trimaran.client.kv;
 
+import dev.trimaran.base.net.OutboundProxies;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.Failures;
@@ -8,7 +9,6 @@ import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Rejected;
 import dev.trimaran.client.transport.TransportErrors;
 import dev.trimaran.raft.client.KvException;
-import dev.trimaran.raft.client.dns.OutboundProxies;
 import io.grpc.Status;
 import java.util.List;
 import java.util.Optional;

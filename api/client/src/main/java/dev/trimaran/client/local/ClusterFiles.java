@@ -1,5 +1,6 @@
 package dev.trimaran.client.local;
 
+import dev.trimaran.base.codec.Address;
 import dev.trimaran.base.file.TextInput;
 import dev.trimaran.base.hosting.Launcher;
 import dev.trimaran.client.config.Credentials;
@@ -211,9 +212,9 @@ public class ClusterFiles {
           case EVENTS -> EVENTS_PORT;
         };
     int port = service == Service.KV || file.containsKey(key) ? number(file, key) : 0;
-    String host = host(file).contains(":") ? "[" + host(file) + "]" : host(file);
+    String host = host(file);
     List<String> addresses =
-        nodes.stream().map(node -> host + ":" + (port + PORT_STRIDE * (node - 1))).toList();
+        nodes.stream().map(node -> Address.format(host, port + PORT_STRIDE * (node - 1))).toList();
     return port == 0 ? List.of() : addresses;
   }
 

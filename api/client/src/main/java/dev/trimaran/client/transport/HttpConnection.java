@@ -2,22 +2,19 @@ package dev.trimaran.client.transport;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.base.net.HttpRequests;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
-import java.net.Proxy;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
-import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sends HTTP requests to one port of a node, without a proxy. It avoids {@code java.net.http},
- * which takes a second to initialize. An instance holds no socket.
- */
+/** Sends HTTP requests to one port of a node, without a proxy. An instance holds no socket. */
 public final class HttpConnection {
 
   /** A response with any status. */
@@ -65,15 +62,8 @@ public final class HttpConnection {
    * Prepares a request without the login, for a caller that must know how far a failed request got.
    */
   public HttpURLConnection prepare(String path) throws IOException {
-    var http = (HttpURLConnection) address(path).toURL().openConnection(Proxy.NO_PROXY);
-    if (credentials.usesTls()) {
-      ((HttpsURLConnection) http)
-          .setSSLSocketFactory(ClientConfigs.sslContext(credentials).getSocketFactory());
-    }
-    int millis = Math.clamp(timeout.toMillis(), 1, Integer.MAX_VALUE);
-    http.setConnectTimeout(millis);
-    http.setReadTimeout(millis);
-    http.setInstanceFollowRedirects(false);
+    SSLContext tls = credentials.usesTls() ? ClientConfigs.sslContext(credentials) : null;
+    HttpURLConnection http = HttpRequests.prepare(address(path), tls, timeout);
     http.setRequestProperty("Connection", "close");
     http.setRequestProperty("Accept", "*/*");
     return http;

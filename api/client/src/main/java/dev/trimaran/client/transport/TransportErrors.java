@@ -1,5 +1,6 @@
 package dev.trimaran.client.transport;
 
+import dev.trimaran.base.codec.Address;
 import dev.trimaran.base.tls.ClientTls;
 import dev.trimaran.base.tls.TlsProblem;
 import dev.trimaran.client.config.Credentials;
@@ -166,15 +167,13 @@ public final class TransportErrors {
    * Starts a TLS handshake without credentials, and returns whether the server takes part in it.
    */
   public static boolean acceptsTls(String address) {
-    int colon = address.lastIndexOf(':');
-    String host = address.substring(0, colon);
-    int port = Integer.parseInt(address.substring(colon + 1));
+    Address node = Address.parse(address);
     SSLSocketFactory tls =
         ClientConfigs.sslContext(Credentials.NONE.withTls(ClientTls.DEFAULT)).getSocketFactory();
     try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-      socket.connect(new InetSocketAddress(host, port), PROBE_TIMEOUT_MS);
+      socket.connect(new InetSocketAddress(node.host(), node.port()), PROBE_TIMEOUT_MS);
       socket.setSoTimeout(PROBE_TIMEOUT_MS);
-      ((SSLSocket) tls.createSocket(socket, host, port, true)).startHandshake();
+      ((SSLSocket) tls.createSocket(socket, node.host(), node.port(), true)).startHandshake();
       return true;
     } catch (IOException e) {
       return hasCause(e, CertificateException.class);

@@ -2,8 +2,9 @@ package dev.trimaran.raft.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.base.codec.Address;
+import dev.trimaran.base.net.OutboundProxies;
 import dev.trimaran.base.tls.Tls;
-import dev.trimaran.raft.client.dns.OutboundProxies;
 import dev.trimaran.raft.client.frame.Frames;
 import io.grpc.Status;
 import java.io.BufferedInputStream;
@@ -74,9 +75,9 @@ final class FrameSocket {
   FrameSocket(
       String address, Optional<Tls> tls, Consumer<PlainCall<?>> fallback, Runnable onInput) {
     this.address = address;
-    int colon = address.lastIndexOf(':');
-    this.host = address.substring(0, colon).replace("[", "").replace("]", "");
-    this.port = Integer.parseInt(address.substring(colon + 1));
+    Address node = Address.parse(address);
+    this.host = node.host();
+    this.port = node.port();
     this.tls = tls;
     this.fallback = fallback;
     this.onInput = onInput;

@@ -1,6 +1,7 @@
 package dev.trimaran.raft.client;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.base.codec.Address;
 import java.time.Duration;
 import java.util.List;
 
@@ -116,6 +117,6 @@ public record KvClientConfig(
     Checks.argument(
         address.matches("(\\[[0-9a-fA-F:.]+]|[^:/\\s]+):\\d{1,5}"),
         "an endpoint must be host:port, not '" + endpoint + "'");
-    return scheme + address;
+    return scheme + Address.parse(address);
   }
 }

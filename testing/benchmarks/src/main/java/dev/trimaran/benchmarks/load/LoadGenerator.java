@@ -1,5 +1,6 @@
 package dev.trimaran.benchmarks.load;
 
+import dev.trimaran.base.codec.Address;
 import dev.trimaran.base.tls.Tls;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.ChannelFuture;
@@ -84,10 +85,8 @@ public final class LoadGenerator implements AutoCloseable {
       var clients = new Http2Connection.Clients(first, shape.inFlight(i));
       first += clients.count();
       String endpoint = shape.endpoints().get(i % shape.endpoints().size());
-      int colon = endpoint.lastIndexOf(':');
-      var address =
-          new InetSocketAddress(
-              endpoint.substring(0, colon), Integer.parseInt(endpoint.substring(colon + 1)));
+      Address server = Address.parse(endpoint);
+      var address = new InetSocketAddress(server.host(), server.port());
       var connection = new Http2Connection(run, workload, clients, endpoint);
       ChannelFuture connected =
           bootstrap(connection, address, shape.tls()).connect(address).await();

@@ -1,5 +1,6 @@
 package dev.trimaran.admin.local.layout;
 
+import dev.trimaran.base.codec.Address;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.Phrase;
@@ -334,7 +335,7 @@ public record Layout(
     }
 
     private String address(int port) {
-      return port == 0 ? "" : (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+      return port == 0 ? "" : Address.format(host, port);
     }
   }
 }

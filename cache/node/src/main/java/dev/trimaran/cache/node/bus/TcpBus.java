@@ -1,6 +1,7 @@
 package dev.trimaran.cache.node.bus;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.base.codec.Address;
 import dev.trimaran.base.memory.MemoryAccount;
 import dev.trimaran.base.memory.MemoryPool;
 import dev.trimaran.base.memory.Purpose;
@@ -338,9 +339,8 @@ public final class TcpBus implements Bus {
 
   /** Resolves an address, and may block. The result is unresolved if the host is unknown. */
   static InetSocketAddress resolve(String address) {
-    int colon = address.lastIndexOf(':');
-    return new InetSocketAddress(
-        address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
+    Address peer = Address.parse(address);
+    return new InetSocketAddress(peer.host(), peer.port());
   }
 
   ChannelFuture connect(InetSocketAddress to, ChannelHandler handler) {

@@ -1,5 +1,6 @@
 package dev.trimaran.cache.node.shell;
 
+import dev.trimaran.base.codec.Address;
 import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.core.protocol.session.Outbox;
 import dev.trimaran.cache.node.listener.Connection;
@@ -75,8 +76,7 @@ record ConnectionOutbox(Connection connection, Predicate<Connection> isWaiting) 
 
   private static String text(SocketAddress address) {
     if (address instanceof InetSocketAddress inet) {
-      String host = inet.getAddress().getHostAddress();
-      return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + inet.getPort();
+      return Address.format(inet.getAddress().getHostAddress(), inet.getPort());
     }
     return "";
   }

@@ -1,5 +1,6 @@
 package dev.trimaran.events.client.failover;
 
+import dev.trimaran.base.codec.Address;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -97,9 +98,8 @@ public record CallFailure(StatusRuntimeException cause, boolean wasSent) {
   /** Returns the {@code host:port} of the leader, if the node named one. */
   Optional<String> leader() {
     String host = trailer(cause, "leader-endpoint-host");
-    String bracketed = host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host;
     return host.isEmpty()
         ? Optional.empty()
-        : Optional.of(bracketed + ":" + trailer(cause, "leader-endpoint-port"));
+        : Optional.of(Address.format(host, trailer(cause, "leader-endpoint-port")));
   }
 }

@@ -1,5 +1,6 @@
 package dev.trimaran.events.toolkit.remote;
 
+import dev.trimaran.base.net.OutboundProxies;
 import dev.trimaran.base.retry.ExponentialBackoff;
 import dev.trimaran.events.client.failover.CallFailure;
 import dev.trimaran.events.client.failover.CallOutcome;
@@ -66,10 +67,9 @@ final class RetryingCalls {
   <Q, R> CallOutcome.Succeeded<R> callWithOutcome(
       Method<Q, R> method, Q request, Duration timeout) {
     Deadline deadline = Deadline.after(Timeouts.clamp(timeout).toNanos(), TimeUnit.NANOSECONDS);
-    var backoff = new RetryPolicy.Backoff(ExponentialBackoff.FAILOVER, deadline);
     CallOutcome<R> outcome =
         channels.call(
-            RetryPolicy.repeating(retryableFailures(method), backoff),
+            RetryPolicy.repeating(retryableFailures(method), ExponentialBackoff.FAILOVER, deadline),
             channel ->
                 ClientCalls.blockingUnaryCall(
                     channel, method.descriptor(), options(method, deadline), request));

@@ -1,5 +1,6 @@
 package dev.trimaran.chaos.process.cache;
 
+import dev.trimaran.base.codec.Address;
 import dev.trimaran.chaos.process.cluster.Connector;
 import dev.trimaran.chaos.process.cluster.Node;
 import dev.trimaran.chaos.process.resp.ErrorReply;
@@ -107,8 +108,8 @@ final class ListWriter {
     if (!(failure instanceof ErrorReply reply)) {
       handleConnectionFailure();
     } else if (onClusterPort && reply.text().startsWith("MOVED ")) {
-      String port = reply.text().substring(reply.text().lastIndexOf(':') + 1);
-      movedTo = new InetSocketAddress("127.0.0.1", Integer.parseInt(port));
+      Address owner = Address.parse(reply.text().split(" ", -1)[2]);
+      movedTo = new InetSocketAddress("127.0.0.1", owner.port());
     }
     return target.errors().recordFailure(failure, onClusterPort);
   }

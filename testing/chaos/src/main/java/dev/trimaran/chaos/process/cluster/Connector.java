@@ -1,5 +1,6 @@
 package dev.trimaran.chaos.process.cluster;
 
+import dev.trimaran.base.net.HttpRequests;
 import dev.trimaran.base.tls.ClientTls;
 import dev.trimaran.base.tls.Tls;
 import dev.trimaran.chaos.process.resp.RespClient;
@@ -14,10 +15,9 @@ import io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
-import java.net.Proxy;
 import java.net.URI;
 import java.nio.file.Path;
-import javax.net.ssl.HttpsURLConnection;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** Opens the connections of a test's clients and probes, in clear text or with TLS. */
@@ -25,7 +25,7 @@ public final class Connector {
 
   public static final Connector CLEAR_TEXT = new Connector(null, KvSecurity.none());
 
-  private static final int HTTP_TIMEOUT_MILLIS = 2_000;
+  private static final Duration HTTP_TIMEOUT = Duration.ofSeconds(2);
 
   private final @Nullable Tls tls;
   private final KvSecurity security;
@@ -70,14 +70,8 @@ public final class Connector {
 
   /** Prepares an HTTP request to a {@code host:port}, with timeouts of two seconds. */
   public HttpURLConnection http(String endpoint, String path) throws IOException {
-    var url = URI.create((tls == null ? "http://" : "https://") + endpoint + path).toURL();
-    var connection = (HttpURLConnection) url.openConnection(Proxy.NO_PROXY);
-    if (tls != null) {
-      ((HttpsURLConnection) connection).setSSLSocketFactory(tls.context().getSocketFactory());
-    }
-    connection.setConnectTimeout(HTTP_TIMEOUT_MILLIS);
-    connection.setReadTimeout(HTTP_TIMEOUT_MILLIS);
-    return connection;
+    URI url = URI.create((tls == null ? "http://" : "https://") + endpoint + path);
+    return HttpRequests.prepare(url, tls == null ? null : tls.context(), HTTP_TIMEOUT);
   }
 
   /** Returns the status code of an HTTP GET request, or 0 if the server does not respond. */

@@ -1,4 +1,4 @@
-package dev.trimaran.events.toolkit.remote;
+package dev.trimaran.base.net;
 
 import java.net.InetSocketAddress;
 import java.net.Proxy;
@@ -8,15 +8,12 @@ import java.net.URISyntaxException;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Reads the JVM's proxy settings as gRPC does. Addresses have the form {@code host:port}. The
- * key-value client has the same class, because the only shared module may not use {@code java.net}.
- */
-final class OutboundProxies {
+/** Reads the JVM's proxy settings as gRPC does. Addresses have the form {@code host:port}. */
+public final class OutboundProxies {
   private OutboundProxies() {}
 
   /** Returns the proxy for an address, or {@link Proxy#NO_PROXY}. */
-  private static Proxy select(String address) {
+  public static Proxy select(String address) {
     ProxySelector proxies = ProxySelector.getDefault();
     try {
       URI uri = new URI("https://" + address).parseServerAuthority();
@@ -27,7 +24,7 @@ final class OutboundProxies {
   }
 
   /** Returns advice for a failed connection, or empty if no address is reached through a proxy. */
-  static Optional<String> advice(List<String> addresses) {
+  public static Optional<String> advice(List<String> addresses) {
     for (String address : addresses) {
       Proxy proxy = select(address);
       if (proxy.address() instanceof InetSocketAddress via) {
