@@ -75,7 +75,7 @@ final class Load {
    * connection.
    */
   private byte[] fetch() {
-    for (var backoff = new Backoff(); ; backoff.pause()) {
+    for (long polls = 1; ; Nodes.pause(polls++)) {
       Lease lease = lease();
       if (lease == null) {
         return fetchWithoutLease();

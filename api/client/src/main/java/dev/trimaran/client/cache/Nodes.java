@@ -2,11 +2,13 @@ package dev.trimaran.client.cache;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.base.retry.ExponentialBackoff;
 import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.OutcomeUnknown;
 import dev.trimaran.client.failure.TrimaranException.Rejected;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -17,6 +19,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -29,6 +32,10 @@ import org.slf4j.LoggerFactory;
  * thread-safe.
  */
 final class Nodes {
+  /** The pauses start at a millisecond, because most waits for a cache are short. */
+  private static final ExponentialBackoff PAUSES =
+      new ExponentialBackoff(Duration.ofMillis(1), Duration.ofMillis(100));
+
   private static final Logger LOG = LoggerFactory.getLogger(Nodes.class);
 
   /** How often a waiting caller checks whether another node has become the better choice. */
@@ -135,7 +142,6 @@ final class Nodes {
     long deadline = System.nanoTime() + config.timeout().toNanos();
     markUsed();
 
-    var backoff = new Backoff();
     for (int attempts = 1; ; attempts++) {
       String address = routes.choose(key, config.addresses());
       TrimaranException failure = attempt(call, address, deadline);
@@ -157,7 +163,7 @@ final class Nodes {
       try {
         if (retries && deadline - System.nanoTime() > 0) {
           outages.check(key, lane);
-          backoff.pause();
+          pause(attempts);
         }
       } catch (TrimaranException e) {
         throw call.failing(e);
@@ -365,5 +371,15 @@ final class Nodes {
       stopping.add(thread);
     }
     return stopping;
+  }
+
+  /** Sleeps before the next attempt, after at least one failed attempt. */
+  static void pause(long failures) {
+    try {
+      Thread.sleep(Duration.ofNanos(PAUSES.jitteredNanos(failures, ThreadLocalRandom.current())));
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw CacheFailures.interrupted();
+    }
   }
 }

@@ -1,8 +1,8 @@
 package dev.trimaran.client.cache;
 
 import dev.trimaran.base.codec.Reservations;
+import dev.trimaran.base.value.Codec;
 import dev.trimaran.client.api.CacheStatistics;
-import dev.trimaran.client.api.Codec;
 import dev.trimaran.client.api.DistributedCache;
 import dev.trimaran.client.codec.Codecs;
 import dev.trimaran.client.failure.TrimaranException;
@@ -241,7 +241,7 @@ final class TypedCache<K, V> implements DistributedCache<K, V> {
   private Optional<V> updateInTurn(
       K typedKey, Key key, List<?> expiry, UnaryOperator<Optional<V>> change) {
     long deadline = System.nanoTime() + caches.nodes.config().timeout().toNanos();
-    for (var backoff = new Backoff(); ; backoff.pause()) {
+    for (long attempts = 1; ; Nodes.pause(attempts++)) {
       byte[] old = entries.read("GET", region.name(key)) instanceof byte[] bytes ? bytes : null;
       Optional<V> next = change.apply(old == null ? Optional.empty() : decode(old.clone()));
       byte[] encoded =

@@ -6,6 +6,7 @@ import io.grpc.Channel;
 import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors;
 import io.grpc.ConnectivityState;
+import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -94,13 +95,13 @@ public final class FailoverClient implements AutoCloseable {
 
   /** Pauses at the end of a round. Returns a reason if there must be no further attempt. */
   private Optional<Reason> awaitNextAttempt(RetryPolicy policy, boolean endsRound, int rounds) {
-    RetryPolicy.Backoff backoff = policy.backoff();
+    Deadline deadline = policy.deadline();
     if (closed) {
       return Optional.of(Reason.CLOSED);
     }
-    if (endsRound && backoff != null) {
-      long pause = backoff.pauses().jitteredNanos(rounds, ThreadLocalRandom.current());
-      long remaining = backoff.deadline().timeRemaining(TimeUnit.NANOSECONDS);
+    if (endsRound && deadline != null) {
+      long pause = policy.pauses().jitteredNanos(rounds, ThreadLocalRandom.current());
+      long remaining = deadline.timeRemaining(TimeUnit.NANOSECONDS);
       try {
         Thread.sleep(Duration.ofNanos(Math.min(pause, remaining)));
       } catch (InterruptedException e) {
@@ -110,7 +111,7 @@ public final class FailoverClient implements AutoCloseable {
     if (Thread.currentThread().isInterrupted()) {
       return Optional.of(Reason.INTERRUPTED);
     }
-    boolean isExhausted = backoff == null ? endsRound : backoff.deadline().isExpired();
+    boolean isExhausted = deadline == null ? endsRound : deadline.isExpired();
     return isExhausted ? Optional.of(Reason.EXHAUSTED) : Optional.empty();
   }
 

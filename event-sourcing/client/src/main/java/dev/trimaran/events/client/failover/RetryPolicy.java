@@ -11,26 +11,28 @@ import org.jspecify.annotations.Nullable;
  *
  * @param isRetryable decides after each failed attempt whether another node may be tried
  * @param followsLeader whether to also try a leader that a follower names in its error
- * @param backoff the timing of further rounds, or null if there is only one round
+ * @param pauses the pauses between rounds, to which jitter is added
+ * @param deadline the end of further rounds, or null if there is only one round
  */
 public record RetryPolicy(
-    Predicate<CallFailure> isRetryable, boolean followsLeader, @Nullable Backoff backoff) {
-
-  /** Exponential backoff with jitter between rounds, until a deadline. */
-  public record Backoff(ExponentialBackoff pauses, Deadline deadline) {}
+    Predicate<CallFailure> isRetryable,
+    boolean followsLeader,
+    ExponentialBackoff pauses,
+    @Nullable Deadline deadline) {
 
   /** Returns a policy that tries each node at most once. */
   public static RetryPolicy oneRound(Predicate<CallFailure> isRetryable) {
-    return new RetryPolicy(isRetryable, false, null);
+    return new RetryPolicy(isRetryable, false, ExponentialBackoff.FAILOVER, null);
   }
 
-  /** Returns a policy that repeats its rounds until the deadline of the backoff. */
-  public static RetryPolicy repeating(Predicate<CallFailure> isRetryable, Backoff backoff) {
-    return new RetryPolicy(isRetryable, false, backoff);
+  /** Returns a policy that repeats its rounds until a deadline. */
+  public static RetryPolicy repeating(
+      Predicate<CallFailure> isRetryable, ExponentialBackoff pauses, Deadline deadline) {
+    return new RetryPolicy(isRetryable, false, pauses, deadline);
   }
 
   /** Returns this policy for a request that only the leader serves. */
   public RetryPolicy followingLeader() {
-    return new RetryPolicy(isRetryable.or(CallFailure::isNotLeader), true, backoff);
+    return new RetryPolicy(isRetryable.or(CallFailure::isNotLeader), true, pauses, deadline);
   }
 }

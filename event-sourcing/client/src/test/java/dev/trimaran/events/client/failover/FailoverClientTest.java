@@ -63,8 +63,8 @@ class FailoverClientTest {
     Duration pause = Duration.ofNanos(1);
     return RetryPolicy.repeating(
         failure -> !failure.isPermanent(),
-        new RetryPolicy.Backoff(
-            new ExponentialBackoff(pause, pause), Deadline.after(hours, TimeUnit.HOURS)));
+        new ExponentialBackoff(pause, pause),
+        Deadline.after(hours, TimeUnit.HOURS));
   }
 
   /** Returns an error that a node sent, with alternating names and values of trailers. */

@@ -69,9 +69,7 @@ final class Connection implements AutoCloseable {
     Duration pause = Duration.ofMillis(RETRY_MILLIS);
     Deadline deadline = Deadline.after(timeout.toNanos(), TimeUnit.NANOSECONDS);
     var policy =
-        RetryPolicy.repeating(
-            unused -> true,
-            new RetryPolicy.Backoff(new ExponentialBackoff(pause, pause), deadline));
+        RetryPolicy.repeating(unused -> true, new ExponentialBackoff(pause, pause), deadline);
     return client.call(policy, work) instanceof CallOutcome.Succeeded<T> succeeded
         ? Optional.of(succeeded.value())
         : Optional.empty();
