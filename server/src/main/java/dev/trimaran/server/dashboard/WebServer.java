@@ -128,7 +128,9 @@ final class WebServer implements AutoCloseable {
       sendError(exchange, e.status(), String.valueOf(e.getMessage()));
     } catch (JacksonIOException e) {
       throw e.getCause();
-    } catch (RuntimeException e) {
+    } catch (IOException | InterruptedException e) {
+      throw e;
+    } catch (Exception e) {
       if (exchange.hasLostConnection()) {
         // Jackson wraps the failed write in other exceptions, depending on where it occurs.
         throw new IOException("the connection is closed", e);
@@ -143,8 +145,7 @@ final class WebServer implements AutoCloseable {
    * cache replies and text. A route that writes fits into the initial reservation, so it is never
    * rejected after its write.
    */
-  private void respondWithMeter(BlockingExchange exchange)
-      throws IOException, InterruptedException, RejectedRequestException {
+  private void respondWithMeter(BlockingExchange exchange) throws Exception {
     boolean isEssential = RouteTable.ESSENTIAL.contains(exchange.method() + " " + exchange.path());
     Reservation memory = pool.newReservation();
     LongPredicate grow =
@@ -152,12 +153,14 @@ final class WebServer implements AutoCloseable {
             isEssential && memory.bytes() + bytes <= MAX_ESSENTIAL_BYTES
                 ? memory.tryReserveEssential(bytes)
                 : memory.tryReserve(bytes);
-    ReadMeter meter = ReadMeter.bind(0, grow);
-    try (memory;
-        meter) {
-      ReadMeter.reserve(REQUEST_BYTES);
-      ReadMeter.release(REQUEST_BYTES / 2);
-      respond(exchange, memory);
+    try (memory) {
+      ReadMeter.scope(0, grow)
+          .call(() -> {
+            ReadMeter.reserve(REQUEST_BYTES);
+            ReadMeter.release(REQUEST_BYTES / 2);
+            respond(exchange, memory);
+            return null;
+          });
     }
   }
 

@@ -2,11 +2,10 @@ package dev.trimaran.spring.job;
 
 import dev.trimaran.client.api.LockHandle;
 import java.time.Instant;
-import org.jspecify.annotations.Nullable;
 
 /** One run of a {@link OncePerCluster} method. */
 public final class JobRun {
-  private static final ThreadLocal<@Nullable JobRun> CURRENT = new ThreadLocal<>();
+  private static final ScopedValue<JobRun> CURRENT = ScopedValue.newInstance();
 
   private final Instant period;
   private final LockHandle lock;
@@ -22,13 +21,12 @@ public final class JobRun {
    * @throws IllegalStateException if the scheduler is not running a job on this thread
    */
   public static JobRun current() {
-    JobRun run = CURRENT.get();
-    if (run == null) {
+    if (!CURRENT.isBound()) {
       throw new IllegalStateException(
           "no job is running on this thread: call JobRun.current() in a scheduled run of a"
               + " @OncePerCluster method, and pass the result to other threads");
     }
-    return run;
+    return CURRENT.get();
   }
 
   /** Returns the planned time, which can serve as an idempotency key. */
@@ -42,11 +40,6 @@ public final class JobRun {
   }
 
   void execute(Runnable task) {
-    CURRENT.set(this);
-    try {
-      task.run();
-    } finally {
-      CURRENT.remove();
-    }
+    ScopedValue.where(CURRENT, this).run(task);
   }
 }

@@ -21,7 +21,7 @@ final class LoaderThreads {
   /** A running loader, and the loader on the same thread that has requested its key. */
   private record Load(LoaderThreads cache, byte[] key, @Nullable Load outer) {}
 
-  private static final ThreadLocal<@Nullable Load> INNERMOST = new ThreadLocal<>();
+  private static final ScopedValue<Load> INNERMOST = ScopedValue.newInstance();
 
   /**
    * Maps each key whose loader is waiting to the key that it waits for. Only waiting threads can
@@ -31,13 +31,11 @@ final class LoaderThreads {
 
   /** Runs the loader of a key. */
   <T> T load(byte[] key, Supplier<T> loader) {
-    Load outer = INNERMOST.get();
-    INNERMOST.set(new Load(this, key, outer));
-    try {
-      return loader.get();
-    } finally {
-      INNERMOST.set(outer);
-    }
+    return ScopedValue.where(INNERMOST, new Load(this, key, innermost())).call(loader::get);
+  }
+
+  private static @Nullable Load innermost() {
+    return INNERMOST.isBound() ? INNERMOST.get() : null;
   }
 
   /**
@@ -71,7 +69,7 @@ final class LoaderThreads {
 
   private Set<ByteBuffer> keysOfCurrentThread() {
     Set<ByteBuffer> keys = new HashSet<>();
-    for (Load load = INNERMOST.get(); load != null; load = load.outer()) {
+    for (Load load = innermost(); load != null; load = load.outer()) {
       if (load.cache() == this) {
         keys.add(ByteBuffer.wrap(load.key()));
       }

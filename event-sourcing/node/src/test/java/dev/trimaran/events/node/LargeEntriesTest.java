@@ -108,14 +108,15 @@ class LargeEntriesTest {
       int step = direction == Direction.FORWARDS ? 1 : -1;
       long next = step > 0 ? 0 : EVENTS - 1;
       while (next >= 0 && next < EVENTS) {
-        ReadMeter meter = ReadMeter.bind(300 << 10, bytes -> false);
-        try (meter) {
-          var page = node.reader().readStream("a", next, direction, EVENTS, 64 << 10).events();
-          assertThat(page).isNotEmpty();
-          for (RecordedEvent event : page) {
-            assertThat(event.event().data()).isEqualTo(data(next));
-            next += step;
-          }
+        long first = next;
+        var page =
+            ReadMeter.scope(300 << 10, _ -> false)
+                .call(() ->
+                    node.reader().readStream("a", first, direction, EVENTS, 64 << 10).events());
+        assertThat(page).isNotEmpty();
+        for (RecordedEvent event : page) {
+          assertThat(event.event().data()).isEqualTo(data(next));
+          next += step;
         }
       }
     }

@@ -104,8 +104,11 @@ final class ReadCall implements ReadThreads.ReadTask {
     var replies = new ReadReplies(services, options, out, Integer.MAX_VALUE);
     var stream = new StreamRead(streams, options, replies);
     StreamPage page;
-    try (var ignored = ReadMeter.bind(MAX_INLINE_HEAP_BYTES, more -> false)) {
-      page = MemoryOnly.attempt(() -> stream.read(MAX_INLINE_EVENTS, MAX_INLINE_BYTES).content());
+    var meter = ReadMeter.scope(MAX_INLINE_HEAP_BYTES, _ -> false);
+    try {
+      page =
+          MemoryOnly.attempt(
+              () -> meter.call(() -> stream.read(MAX_INLINE_EVENTS, MAX_INLINE_BYTES).content()));
     } catch (ReadMeter.Exhausted e) {
       return false;
     }

@@ -93,8 +93,10 @@ public final class Claim implements Holder, AutoCloseable {
       long spareBytes = Math.max(MIN_PAGE_BYTES, budget.freeBytes() / SPARE_PAGES);
       LongPredicate grow = hasWaited ? this::tryReserveFirst : this::tryGrowRead;
       long neededBytes;
-      try (var ignored = ReadMeter.bind(bytes() + FREE_READ_BYTES, grow)) {
-        P page = read.read((int) Math.min(maxBytes, spareBytes));
+      try {
+        P page =
+            ReadMeter.scope(bytes() + FREE_READ_BYTES, grow)
+                .call(() -> read.read((int) Math.min(maxBytes, spareBytes)));
         neededBytes = size.applyAsLong(page);
         boolean isReserved =
             neededBytes <= bytes() + CallMemory.TINY_BYTES || grow.test(neededBytes - bytes());

@@ -63,9 +63,8 @@ public final class WriteMemory {
 
   private static <T, X extends Exception> T metered(
       MemoryPool pool, LongPredicate reserve, Step<T, X> step) throws X {
-    ReadMeter meter = ReadMeter.bind(FREE_BYTES, reserve);
-    try (meter) {
-      return step.run();
+    try {
+      return ReadMeter.scope(FREE_BYTES, reserve).call(step::run);
     } catch (ReadMeter.Exhausted e) {
       throw new RaftException(
           RaftException.Reason.OVERLOADED,

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MemoryOnly {
 
-  private static final ThreadLocal<Boolean> IS_ATTEMPTING = ThreadLocal.withInitial(() -> false);
+  private static final ScopedValue<Boolean> ATTEMPT = ScopedValue.newInstance();
 
   /** Work that has no side effects before its last read. */
   public interface Work<T, X extends Exception> {
@@ -32,14 +32,10 @@ public final class MemoryOnly {
 
   /** Returns the result of the work, or null if the work needs the disk. */
   public static <T, X extends Exception> @Nullable T attempt(Work<T, X> work) throws X {
-    Boolean outer = IS_ATTEMPTING.get();
-    IS_ATTEMPTING.set(true);
     try {
-      return work.run();
+      return ScopedValue.where(ATTEMPT, true).call(work::run);
     } catch (Abandoned e) {
       return null;
-    } finally {
-      IS_ATTEMPTING.set(outer);
     }
   }
 
@@ -61,7 +57,7 @@ public final class MemoryOnly {
    * and before taking a lock that another thread may hold while it reads one.
    */
   public static void beforeDiskRead() {
-    if (IS_ATTEMPTING.get()) {
+    if (ATTEMPT.isBound()) {
       throw new Abandoned();
     }
   }

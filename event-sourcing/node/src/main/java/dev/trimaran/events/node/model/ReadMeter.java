@@ -1,7 +1,6 @@
 package dev.trimaran.events.node.model;
 
 import java.util.function.LongPredicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the heap that a read allocates. Only the lowest layer of a read knows the size of a log
@@ -10,12 +9,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The static methods do nothing on a thread without a meter.
  */
-public final class ReadMeter implements AutoCloseable {
+public final class ReadMeter {
 
   private static final int CHUNK_BYTES = 32 << 10;
-  private static final ThreadLocal<@Nullable ReadMeter> BOUND = new ThreadLocal<>();
+  private static final ScopedValue<ReadMeter> BOUND = ScopedValue.newInstance();
 
-  private final @Nullable ReadMeter outer = BOUND.get();
   private final LongPredicate grow;
 
   /** Invariant: {@code usedBytes <= grantedBytes}. */
@@ -46,15 +44,13 @@ public final class ReadMeter implements AutoCloseable {
   }
 
   /**
-   * Binds a meter to this thread until it is closed.
+   * Returns a scope with a new meter, in which the caller runs the read.
    *
    * @param grantedBytes what the read may use without calling {@code grow}
    * @param grow tries to reserve more bytes, which the caller releases after the read
    */
-  public static ReadMeter bind(long grantedBytes, LongPredicate grow) {
-    var meter = new ReadMeter(grantedBytes, grow);
-    BOUND.set(meter);
-    return meter;
+  public static ScopedValue.Carrier scope(long grantedBytes, LongPredicate grow) {
+    return ScopedValue.where(BOUND, new ReadMeter(grantedBytes, grow));
   }
 
   /**
@@ -63,10 +59,10 @@ public final class ReadMeter implements AutoCloseable {
    * @throws Exhausted if they do not fit
    */
   public static void reserve(long bytes) {
-    ReadMeter meter = BOUND.get();
-    if (meter == null) {
+    if (!BOUND.isBound()) {
       return;
     }
+    ReadMeter meter = BOUND.get();
     long needed = meter.usedBytes + bytes;
     if (needed > meter.grantedBytes) {
       long more = Math.max(CHUNK_BYTES, needed - meter.grantedBytes);
@@ -80,20 +76,14 @@ public final class ReadMeter implements AutoCloseable {
 
   /** Lets the same read use bytes again that it no longer references. */
   public static void release(long bytes) {
-    ReadMeter meter = BOUND.get();
-    if (meter != null) {
+    if (BOUND.isBound()) {
+      ReadMeter meter = BOUND.get();
       meter.usedBytes = Math.max(0, meter.usedBytes - bytes);
     }
   }
 
   /** Returns the bytes that are reserved and not released. */
   public static long usedBytes() {
-    ReadMeter meter = BOUND.get();
-    return meter == null ? 0 : meter.usedBytes;
-  }
-
-  @Override
-  public void close() {
-    BOUND.set(outer);
+    return BOUND.isBound() ? BOUND.get().usedBytes : 0;
   }
 }
