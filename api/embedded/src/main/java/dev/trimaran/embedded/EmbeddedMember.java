@@ -4,8 +4,6 @@ import dev.trimaran.client.Trimaran;
 import dev.trimaran.client.failure.TrimaranException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * A cluster member that runs inside this JVM, with a client of its cluster. This class is
@@ -35,7 +33,7 @@ public final class EmbeddedMember implements AutoCloseable {
   private final Trimaran client;
   private final String uri;
   private final Optional<ServerThread> server;
-  private final Lock closing = new ReentrantLock();
+  private final Object closing = new Object();
   private volatile boolean isClosed;
 
   EmbeddedMember(Trimaran client, String uri, Optional<ServerThread> server) {
@@ -109,12 +107,12 @@ public final class EmbeddedMember implements AutoCloseable {
    */
   @Override
   public void close() {
-    closing.lock();
     try {
-      isClosed = true;
-      client.close(); // First, because releasing the client's locks may need this member's vote.
+      synchronized (closing) {
+        isClosed = true;
+        client.close(); // First, because releasing the client's locks may need this member's vote.
+      }
     } finally {
-      closing.unlock();
       server.ifPresent(ServerThread::close);
     }
   }

@@ -16,8 +16,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,8 +31,6 @@ final class ServerThread {
 
   /** One loader for each memory budget, because the budget is a constant of the loaded classes. */
   private static final Map<Long, ServerLoader> LOADERS = new HashMap<>();
-
-  private static final Lock LOADERS_LOCK = new ReentrantLock();
 
   /** How long a temporary member leaves the processors to its first requests. */
   private static final long PAUSE_MS = 1_000;
@@ -59,8 +55,7 @@ final class ServerThread {
     this.server = loader(heapBytes).create(HostedServer.class, "dev.trimaran.server.GuestServer");
   }
 
-  private static ServerLoader loader(long heapBytes) {
-    LOADERS_LOCK.lock();
+  private static synchronized ServerLoader loader(long heapBytes) {
     try {
       ServerLoader loader = LOADERS.get(heapBytes);
       if (loader == null) {
@@ -71,8 +66,6 @@ final class ServerThread {
     } catch (IOException e) {
       throw TrimaranException.failed(
           "MEMBER_FAILED", String.valueOf(e.getMessage()), "then restart the application");
-    } finally {
-      LOADERS_LOCK.unlock();
     }
   }
 

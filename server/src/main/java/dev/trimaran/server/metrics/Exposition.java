@@ -16,8 +16,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -35,7 +33,6 @@ public final class Exposition {
       List.of("stream", "event_stream_id", "projection");
 
   private final PrometheusRegistry registry = new PrometheusRegistry();
-  private final Lock lock = new ReentrantLock();
   private final List<MultiCollector> collectors;
   private boolean registered;
 
@@ -64,23 +61,18 @@ public final class Exposition {
             .noneMatch(point -> EVENT_NAME_LABELS.stream().anyMatch(point.getLabels()::contains)));
   }
 
-  private HttpReply render(Predicate<MetricSnapshot> isShown) {
-    lock.lock();
-    try {
-      if (!registered) {
-        registered = true;
-        collectors.forEach(registry::register);
-        JvmMetrics.builder().register(registry);
-      }
-      ByteArrayOutputStream out = new ByteArrayOutputStream(16 << 10);
-      try {
-        WRITER.write(out, new MetricSnapshots(registry.scrape().stream().filter(isShown).toList()));
-      } catch (IOException e) {
-        throw new UncheckedIOException("writing to an in-memory buffer failed", e);
-      }
-      return new HttpReply(200, PrometheusTextFormatWriter.CONTENT_TYPE, out.toByteArray());
-    } finally {
-      lock.unlock();
+  private synchronized HttpReply render(Predicate<MetricSnapshot> isShown) {
+    if (!registered) {
+      registered = true;
+      collectors.forEach(registry::register);
+      JvmMetrics.builder().register(registry);
     }
+    ByteArrayOutputStream out = new ByteArrayOutputStream(16 << 10);
+    try {
+      WRITER.write(out, new MetricSnapshots(registry.scrape().stream().filter(isShown).toList()));
+    } catch (IOException e) {
+      throw new UncheckedIOException("writing to an in-memory buffer failed", e);
+    }
+    return new HttpReply(200, PrometheusTextFormatWriter.CONTENT_TYPE, out.toByteArray());
   }
 }

@@ -6,16 +6,12 @@ import dev.trimaran.testcluster.spi.Engine;
 import dev.trimaran.testcluster.spi.Interceptor;
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the engines of all clusters in a JVM, which share one class loader. */
 final class Engines {
 
   private static final String PACKAGE = "dev.trimaran.testcluster.";
-  private static final Lock LOCK = new ReentrantLock();
-
   private static @Nullable ServerLoader loader;
 
   private Engines() {}
@@ -24,8 +20,7 @@ final class Engines {
     return loader().create(Engine.class, PACKAGE + "engine.LocalEngine", plan, interceptor);
   }
 
-  static ServerLoader loader() {
-    LOCK.lock();
+  static synchronized ServerLoader loader() {
     try {
       if (loader == null) {
         loader =
@@ -37,8 +32,6 @@ final class Engines {
       return loader;
     } catch (IOException e) {
       throw new IllegalStateException(e.getMessage(), e);
-    } finally {
-      LOCK.unlock();
     }
   }
 }

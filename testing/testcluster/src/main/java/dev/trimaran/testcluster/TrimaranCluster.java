@@ -13,8 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -75,7 +73,7 @@ public class TrimaranCluster implements ConnectionProperties, AutoCloseable {
   final RequestFaults faults = new RequestFaults();
 
   private final ClusterPlan plan;
-  private final Lock lock = new ReentrantLock();
+  private final Object lock = new Object();
   private final List<TrimaranNode> nodes;
   private @Nullable Engine engine;
   private boolean hasStarted;
@@ -105,8 +103,7 @@ public class TrimaranCluster implements ConnectionProperties, AutoCloseable {
   }
 
   Engine engine() {
-    lock.lock();
-    try {
+    synchronized (lock) {
       if (engine == null) {
         engine = Engines.create(plan, faults);
       }
@@ -121,8 +118,6 @@ public class TrimaranCluster implements ConnectionProperties, AutoCloseable {
         Runtime.getRuntime().addShutdownHook(exitHook);
       }
       return engine;
-    } finally {
-      lock.unlock();
     }
   }
 
@@ -485,11 +480,8 @@ public class TrimaranCluster implements ConnectionProperties, AutoCloseable {
 
   /** Returns the most recent log lines of the servers in this JVM, since this cluster started. */
   public List<String> logs() {
-    lock.lock();
-    try {
+    synchronized (lock) {
       return engine == null ? List.of() : engine.logs();
-    } finally {
-      lock.unlock();
     }
   }
 
@@ -508,8 +500,7 @@ public class TrimaranCluster implements ConnectionProperties, AutoCloseable {
   }
 
   private void stopNodes() {
-    lock.lock();
-    try {
+    synchronized (lock) {
       if (engine == null || exitHook == null) {
         return;
       }
@@ -521,8 +512,6 @@ public class TrimaranCluster implements ConnectionProperties, AutoCloseable {
       exitHook = null;
       engine.stop();
       ToolkitClients.notifyStopped(plan, engine);
-    } finally {
-      lock.unlock();
     }
   }
 }

@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +26,7 @@ final class StoreConnection {
   final RequestCounts counts = new RequestCounts();
   final StoreHistory history = new StoreHistory();
   private final Duration attemptTimeout;
-  private final ReentrantLock connecting = new ReentrantLock();
+  private final Object connecting = new Object();
   private volatile @Nullable Connection connection;
   private volatile boolean isClosed;
 
@@ -53,8 +52,7 @@ final class StoreConnection {
 
   private KvClient connect() {
     ServiceConfig config = location.get();
-    connecting.lock();
-    try {
+    synchronized (connecting) {
       if (isClosed) {
         throw Store.closed();
       }
@@ -74,8 +72,6 @@ final class StoreConnection {
       }
       connection = new Connection(config, client);
       return client;
-    } finally {
-      connecting.unlock();
     }
   }
 
@@ -96,15 +92,12 @@ final class StoreConnection {
   }
 
   void close() {
-    connecting.lock();
-    try {
+    synchronized (connecting) {
       isClosed = true;
       Connection known = connection;
       if (known != null) {
         known.client.close();
       }
-    } finally {
-      connecting.unlock();
     }
   }
 }

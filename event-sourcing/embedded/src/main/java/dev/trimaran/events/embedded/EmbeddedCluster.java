@@ -11,8 +11,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +25,7 @@ public final class EmbeddedCluster implements AutoCloseable {
   private static final int MAX_NODES = 7;
 
   private final Path directory;
-  private final Lock lock = new ReentrantLock();
+  private final Object lock = new Object();
   private final List<NodeId> ids;
   private final List<String> names;
   private final LocalNetwork network = new LocalNetwork();
@@ -69,8 +67,7 @@ public final class EmbeddedCluster implements AutoCloseable {
 
   /** Returns the zero-based index of the leader, or -1 if there is currently no leader. */
   public int leader() {
-    lock.lock();
-    try {
+    synchronized (lock) {
       for (int node = 0; node < running.length; node++) {
         EmbeddedNode member = running[node];
         if (member != null && member.isLeader()) {
@@ -78,15 +75,12 @@ public final class EmbeddedCluster implements AutoCloseable {
         }
       }
       return -1;
-    } finally {
-      lock.unlock();
     }
   }
 
   /** Restarts a stopped node from its existing directory. */
   public void start(int node) throws IOException {
-    lock.lock();
-    try {
+    synchronized (lock) {
       Checks.argument(running[node] == null, "the node is already running");
       NodeId self = ids.get(node);
       running[node] =
@@ -98,22 +92,17 @@ public final class EmbeddedCluster implements AutoCloseable {
                   network.forNode(self),
                   names.get(node),
                   null));
-    } finally {
-      lock.unlock();
     }
   }
 
   /** Stops a node. */
   public void stop(int node) {
-    lock.lock();
-    try {
+    synchronized (lock) {
       EmbeddedNode member = running[node];
       if (member != null) {
         running[node] = null;
         member.close();
       }
-    } finally {
-      lock.unlock();
     }
   }
 

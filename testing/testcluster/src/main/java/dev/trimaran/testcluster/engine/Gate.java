@@ -1,28 +1,17 @@
 package dev.trimaran.testcluster.engine;
 
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
-
 /** Blocks a node's outgoing messages and its clients' traffic while the node is paused. */
 final class Gate {
 
   private volatile boolean isClosed;
-  private final Lock lock = new ReentrantLock();
-  private final Condition changed = lock.newCondition();
 
   boolean isClosed() {
     return isClosed;
   }
 
-  void setClosed(boolean closed) {
-    lock.lock();
-    try {
-      isClosed = closed;
-      changed.signalAll();
-    } finally {
-      lock.unlock();
-    }
+  synchronized void setClosed(boolean closed) {
+    isClosed = closed;
+    notifyAll();
   }
 
   /** Returns when the gate is open, or when the thread is interrupted. */
@@ -30,17 +19,14 @@ final class Gate {
     if (!isClosed) {
       return;
     }
-    lock.lock();
-    try {
+    synchronized (this) {
       try {
         while (isClosed) {
-          changed.await();
+          wait();
         }
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
-    } finally {
-      lock.unlock();
     }
   }
 }

@@ -16,8 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +29,6 @@ public final class LocalEngine implements Engine {
   private static final int START_ATTEMPTS = 3;
 
   private final ClusterPlan plan;
-  private final Lock lock = new ReentrantLock();
   private final Interceptor interceptor;
   private final List<Node> nodes;
   private final Delays delays = new Delays();
@@ -53,33 +50,28 @@ public final class LocalEngine implements Engine {
   }
 
   @Override
-  public void start() {
-    lock.lock();
-    try {
-      QuietLibraries.prepare();
+  public synchronized void start() {
+    QuietLibraries.prepare();
 
-      logPosition = MemoryLog.position();
-      for (int attempt = 1; ; attempt++) {
+    logPosition = MemoryLog.position();
+    for (int attempt = 1; ; attempt++) {
+      try {
+        startOnce();
+        hasPublishedPorts = true;
+        return;
+      } catch (RuntimeException e) {
         try {
-          startOnce();
-          hasPublishedPorts = true;
-          return;
-        } catch (RuntimeException e) {
-          try {
-            stop();
-          } catch (RuntimeException stopFailure) {
-            e.addSuppressed(stopFailure);
-          }
-          boolean isPortTaken =
-              Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
-                  .anyMatch(BindException.class::isInstance);
-          if (!isPortTaken || hasPublishedPorts || attempt == START_ATTEMPTS) {
-            throw e;
-          }
+          stop();
+        } catch (RuntimeException stopFailure) {
+          e.addSuppressed(stopFailure);
+        }
+        boolean isPortTaken =
+            Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
+                .anyMatch(BindException.class::isInstance);
+        if (!isPortTaken || hasPublishedPorts || attempt == START_ATTEMPTS) {
+          throw e;
         }
       }
-    } finally {
-      lock.unlock();
     }
   }
 
@@ -128,21 +120,16 @@ public final class LocalEngine implements Engine {
   }
 
   @Override
-  public void stop() {
-    lock.lock();
+  public synchronized void stop() {
+    if (redisRelay != null) {
+      redisRelay.close();
+    }
+    sentinel().ifPresent(SentinelServers::close);
+    delays.dropAll();
     try {
-      if (redisRelay != null) {
-        redisRelay.close();
-      }
-      sentinel().ifPresent(SentinelServers::close);
-      delays.dropAll();
-      try {
-        kill(nodes);
-      } finally {
-        systems.values().forEach(ServerSet::deleteFiles);
-      }
+      kill(nodes);
     } finally {
-      lock.unlock();
+      systems.values().forEach(ServerSet::deleteFiles);
     }
   }
 
@@ -216,66 +203,50 @@ public final class LocalEngine implements Engine {
   }
 
   @Override
-  public void kill(int index) {
-    lock.lock();
-    try {
-      Node node = nodes.get(index);
-      if (!node.isKilled) {
-        MemoryLog.add("FAULT kill " + node.name());
+  public synchronized void kill(int index) {
+    Node node = nodes.get(index);
+    if (!node.isKilled) {
+      MemoryLog.add("FAULT kill " + node.name());
+      kill(List.of(node));
+      sentinel().ifPresent(SentinelServers::reconcile);
+    }
+  }
+
+  @Override
+  public synchronized void resume(int index) {
+    Node node = nodes.get(index);
+    if (systems.values().stream().anyMatch(system -> system.hasStopped(node))) {
+      kill(index);
+    }
+    if (!node.isRunning()) {
+      MemoryLog.add("FAULT resume " + node.name());
+    }
+    node.gate.setClosed(false);
+    if (node.isKilled) {
+      try {
+        deadline()
+            .await(
+                node.name() + " to start",
+                ServerSet.all(
+                    systems.values().stream().map(system -> system.start(node)).toList()));
+      } catch (RuntimeException e) {
         kill(List.of(node));
-        sentinel().ifPresent(SentinelServers::reconcile);
+        throw e;
       }
-    } finally {
-      lock.unlock();
+      node.isKilled = false;
     }
+    sentinel().ifPresent(SentinelServers::reconcile);
   }
 
   @Override
-  public void resume(int index) {
-    lock.lock();
-    try {
-      Node node = nodes.get(index);
-      if (systems.values().stream().anyMatch(system -> system.hasStopped(node))) {
-        kill(index);
-      }
-      if (!node.isRunning()) {
-        MemoryLog.add("FAULT resume " + node.name());
-      }
-      node.gate.setClosed(false);
-      if (node.isKilled) {
-        try {
-          deadline()
-              .await(
-                  node.name() + " to start",
-                  ServerSet.all(
-                      systems.values().stream().map(system -> system.start(node)).toList()));
-        } catch (RuntimeException e) {
-          kill(List.of(node));
-          throw e;
-        }
-        node.isKilled = false;
-      }
-      sentinel().ifPresent(SentinelServers::reconcile);
-    } finally {
-      lock.unlock();
+  public synchronized void pause(int index) {
+    Node node = nodes.get(index);
+    if (node.isKilled) {
+      throw new IllegalStateException(node.name() + " has been killed; resume() it before pause()");
     }
-  }
-
-  @Override
-  public void pause(int index) {
-    lock.lock();
-    try {
-      Node node = nodes.get(index);
-      if (node.isKilled) {
-        throw new IllegalStateException(
-            node.name() + " has been killed; resume() it before pause()");
-      }
-      MemoryLog.add("FAULT pause " + node.name());
-      node.gate.setClosed(true);
-      sentinel().ifPresent(SentinelServers::reconcile);
-    } finally {
-      lock.unlock();
-    }
+    MemoryLog.add("FAULT pause " + node.name());
+    node.gate.setClosed(true);
+    sentinel().ifPresent(SentinelServers::reconcile);
   }
 
   @Override
@@ -296,34 +267,19 @@ public final class LocalEngine implements Engine {
   }
 
   @Override
-  public void clear() {
-    lock.lock();
-    try {
-      Deadline deadline = deadline();
-      systems.values().forEach(system -> system.clear(deadline));
-    } finally {
-      lock.unlock();
-    }
+  public synchronized void clear() {
+    Deadline deadline = deadline();
+    systems.values().forEach(system -> system.clear(deadline));
   }
 
   @Override
-  public Data capture() {
-    lock.lock();
-    try {
-      return ClusterData.capture(List.copyOf(systems.values()), deadline());
-    } finally {
-      lock.unlock();
-    }
+  public synchronized Data capture() {
+    return ClusterData.capture(List.copyOf(systems.values()), deadline());
   }
 
   @Override
-  public void restore(Data data) {
-    lock.lock();
-    try {
-      ((ClusterData) data).restore(deadline());
-    } finally {
-      lock.unlock();
-    }
+  public synchronized void restore(Data data) {
+    ((ClusterData) data).restore(deadline());
   }
 
   @Override

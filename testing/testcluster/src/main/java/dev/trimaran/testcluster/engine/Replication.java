@@ -10,8 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +76,6 @@ final class Replication {
 
   private final ServerSet servers;
   private final BiConsumer<Integer, Integer> onFailover;
-  private final Lock lock = new ReentrantLock();
   private final List<Member> members;
   private Member primary;
   private long epoch;
@@ -105,17 +102,12 @@ final class Replication {
   }
 
   /** Assigns the roles after a node or link has changed, with a failover if the primary is lost. */
-  void reconcile() throws IOException {
-    lock.lock();
-    try {
-      members.forEach(this::findIncarnation);
-      if (!hasMajority(primary)) {
-        promote(primary.isUp() ? this::hasMajority : Member::isUp);
-      }
-      assignRoles();
-    } finally {
-      lock.unlock();
+  synchronized void reconcile() throws IOException {
+    members.forEach(this::findIncarnation);
+    if (!hasMajority(primary)) {
+      promote(primary.isUp() ? this::hasMajority : Member::isUp);
     }
+    assignRoles();
   }
 
   private void findIncarnation(Member member) {
@@ -141,16 +133,11 @@ final class Replication {
   }
 
   /** Promotes a replica although the primary works. Returns false if no replica is suitable. */
-  boolean failOver() throws IOException {
-    lock.lock();
-    try {
-      long before = epoch;
-      promote(each -> each.isConnectedTo(primary) && (hasMajority(each) || !hasMajority(primary)));
-      assignRoles();
-      return epoch > before;
-    } finally {
-      lock.unlock();
-    }
+  synchronized boolean failOver() throws IOException {
+    long before = epoch;
+    promote(each -> each.isConnectedTo(primary) && (hasMajority(each) || !hasMajority(primary)));
+    assignRoles();
+    return epoch > before;
   }
 
   /** Never promotes an empty replica or a former primary, which would lose replicated writes. */
@@ -209,29 +196,24 @@ final class Replication {
   }
 
   /** Copies the primary's data to the chosen replicas that are connected, and counts them. */
-  int catchUp(Predicate<Node> isChosen) throws IOException {
-    lock.lock();
-    try {
-      List<Member> replicas =
-          members.stream()
-              .filter(each -> each.role == Role.REPLICA && each.isConnectedTo(primary))
-              .filter(each -> isChosen.test(each.node))
-              .toList();
-      if (!replicas.isEmpty()) {
-        advanceOffset();
-      }
-      CacheData snapshot = null;
-      for (Member replica : replicas) {
-        if (replica.received == null || replica.offset != primary.offset) {
-          snapshot = snapshot == null ? capture() : snapshot;
-          replica.received = snapshot;
-          replica.offset = primary.offset;
-        }
-      }
-      return replicas.size();
-    } finally {
-      lock.unlock();
+  synchronized int catchUp(Predicate<Node> isChosen) throws IOException {
+    List<Member> replicas =
+        members.stream()
+            .filter(each -> each.role == Role.REPLICA && each.isConnectedTo(primary))
+            .filter(each -> isChosen.test(each.node))
+            .toList();
+    if (!replicas.isEmpty()) {
+      advanceOffset();
     }
+    CacheData snapshot = null;
+    for (Member replica : replicas) {
+      if (replica.received == null || replica.offset != primary.offset) {
+        snapshot = snapshot == null ? capture() : snapshot;
+        replica.received = snapshot;
+        replica.offset = primary.offset;
+      }
+    }
+    return replicas.size();
   }
 
   /** Pauses the writes, because a replica never holds a part of a transaction or a script. */
@@ -247,54 +229,38 @@ final class Replication {
   }
 
   /** Advances the primary's offset if its data has changed, which saves needless snapshots. */
-  void advanceOffset() throws IOException {
-    lock.lock();
-    try {
-      if (!primary.isUp()) {
-        return;
-      }
-      String current =
-          Resp.call(serverPort(primary), List.of("INFO", "persistence", "stats"))
-              .words()
-              .getFirst()
-              .lines()
-              .filter(
-                  line -> line.matches("(rdb_changes_since_last_save|rdb_saves|evicted_keys):.*"))
-              .collect(joining());
-      if (!current.equals(counters)) {
-        counters = current;
-        primary.offset++;
-      }
-    } finally {
-      lock.unlock();
+  synchronized void advanceOffset() throws IOException {
+    if (!primary.isUp()) {
+      return;
+    }
+    String current =
+        Resp.call(serverPort(primary), List.of("INFO", "persistence", "stats"))
+            .words()
+            .getFirst()
+            .lines()
+            .filter(line -> line.matches("(rdb_changes_since_last_save|rdb_saves|evicted_keys):.*"))
+            .collect(joining());
+    if (!current.equals(counters)) {
+      counters = current;
+      primary.offset++;
     }
   }
 
   /** Returns how many replicas acknowledge a node's writes to a client that has waited so long. */
-  int acknowledge(Node writer, long waitedMs) throws IOException {
-    lock.lock();
-    try {
-      return catchUp(replica -> {
-        long there = writer.delayMs(replica.index);
-        long back = replica.delayMs(writer.index);
-        boolean isLost = there == LinkFaults.LOST || back == LinkFaults.LOST;
-        return writer == primary.node && !isLost && there + back <= waitedMs;
-      });
-    } finally {
-      lock.unlock();
-    }
+  synchronized int acknowledge(Node writer, long waitedMs) throws IOException {
+    return catchUp(replica -> {
+      long there = writer.delayMs(replica.index);
+      long back = replica.delayMs(writer.index);
+      boolean isLost = there == LinkFaults.LOST || back == LinkFaults.LOST;
+      return writer == primary.node && !isLost && there + back <= waitedMs;
+    });
   }
 
   /** Routes a new connection to a node. The connection is closed when the route changes. */
-  Route open(Node node, Connection connection) {
-    lock.lock();
-    try {
-      Member member = members.get(node.index);
-      member.connections.add(connection);
-      return new Route(serverPort(member.role == Role.REPLICA ? primary : member), member.role);
-    } finally {
-      lock.unlock();
-    }
+  synchronized Route open(Node node, Connection connection) {
+    Member member = members.get(node.index);
+    member.connections.add(connection);
+    return new Route(serverPort(member.role == Role.REPLICA ? primary : member), member.role);
   }
 
   void closed(Node node, Connection connection) {
@@ -302,22 +268,12 @@ final class Replication {
   }
 
   /** Returns the primary's server, unless it is down or paused. */
-  Optional<Server> primary() {
-    lock.lock();
-    try {
-      return primary.isUp() ? Optional.ofNullable(primary.server) : Optional.empty();
-    } finally {
-      lock.unlock();
-    }
+  synchronized Optional<Server> primary() {
+    return primary.isUp() ? Optional.ofNullable(primary.server) : Optional.empty();
   }
 
-  Topology topology() {
-    lock.lock();
-    try {
-      return new Topology(members.stream().map(this::status).toList(), status(primary), epoch);
-    } finally {
-      lock.unlock();
-    }
+  synchronized Topology topology() {
+    return new Topology(members.stream().map(this::status).toList(), status(primary), epoch);
   }
 
   private Status status(Member member) {

@@ -17,8 +17,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 
 /** A client's connection to a Sentinel, with the commands that client libraries use. */
 final class SentinelSession {
@@ -28,7 +26,7 @@ final class SentinelSession {
 
   private final Socket client;
   private final SentinelServers servers;
-  private final Lock output = new ReentrantLock();
+  private final Object output = new Object();
   private final Set<String> channels = new CopyOnWriteArraySet<>();
   private final Set<String> patterns = new CopyOnWriteArraySet<>();
   private volatile boolean isResp3;
@@ -120,13 +118,12 @@ final class SentinelSession {
   }
 
   private void send(String reply) {
-    output.lock();
-    try {
-      client.getOutputStream().write(reply.getBytes(ISO_8859_1));
-    } catch (IOException e) {
-      close();
-    } finally {
-      output.unlock();
+    synchronized (output) {
+      try {
+        client.getOutputStream().write(reply.getBytes(ISO_8859_1));
+      } catch (IOException e) {
+        close();
+      }
     }
   }
 

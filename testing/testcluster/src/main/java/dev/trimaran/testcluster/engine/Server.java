@@ -20,8 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +28,6 @@ final class Server {
 
   final Node node;
   private final Layout layout;
-  private final Lock lock = new ReentrantLock();
   private final BiFunction<Socket, Gate, Connection> newConnection;
   private final Map<String, ServerMethodDefinition<?, ?>> methods = new ConcurrentHashMap<>();
   private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
@@ -55,8 +52,7 @@ final class Server {
             disk -> disk,
             service -> instrument(service, faults.orElseThrow()));
     RunningRoles started = RunningRoles.start(layout.config(node.index, directory), instruments);
-    lock.lock();
-    try {
+    synchronized (this) {
       roles = started;
       stopped = started.anyStopped();
       if (isDisconnected) { // The start has timed out.
@@ -70,8 +66,6 @@ final class Server {
       if (layout.isCacheCluster()) {
         relays.add(new Relay(port(Port.CLUSTER_RELAY), client -> serve(client, Port.CLUSTER)));
       }
-    } finally {
-      lock.unlock();
     }
     return started.ready();
   }
@@ -80,19 +74,14 @@ final class Server {
    * Passes the open client port to a successor that has not started. New connections wait until the
    * future completes.
    */
-  void handOverPort(Server successor, CompletableFuture<?> isReady) {
-    lock.lock();
-    try {
-      if (!isDisconnected && !relays.isEmpty()) {
-        Relay relay = relays.removeFirst();
-        successor.relays.add(relay);
-        relay.redirect(client -> {
-          isReady.join();
-          successor.serve(client, Port.CLIENT);
-        });
-      }
-    } finally {
-      lock.unlock();
+  synchronized void handOverPort(Server successor, CompletableFuture<?> isReady) {
+    if (!isDisconnected && !relays.isEmpty()) {
+      Relay relay = relays.removeFirst();
+      successor.relays.add(relay);
+      relay.redirect(client -> {
+        isReady.join();
+        successor.serve(client, Port.CLIENT);
+      });
     }
   }
 
@@ -155,27 +144,17 @@ final class Server {
   }
 
   /** Makes the server appear dead to its clients and peers. */
-  void disconnect() {
-    lock.lock();
-    try {
-      isDisconnected = true;
-      relays.forEach(Relay::close);
-      connections.forEach(Connection::close);
-    } finally {
-      lock.unlock();
-    }
+  synchronized void disconnect() {
+    isDisconnected = true;
+    relays.forEach(Relay::close);
+    connections.forEach(Connection::close);
   }
 
   /** Stops a disconnected server, whose node must not be paused. */
-  void abort() {
-    lock.lock();
-    try {
-      RunningRoles running = roles;
-      if (running != null) {
-        running.abort();
-      }
-    } finally {
-      lock.unlock();
+  synchronized void abort() {
+    RunningRoles running = roles;
+    if (running != null) {
+      running.abort();
     }
   }
 }

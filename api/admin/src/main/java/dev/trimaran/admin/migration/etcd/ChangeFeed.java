@@ -14,8 +14,7 @@ import dev.trimaran.raft.client.mvcc.Event;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,8 +100,6 @@ final class ChangeFeed implements AutoCloseable {
 
   /** The events of one watch that have not been consumed. */
   private final class Buffer implements WatchListener {
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
     private List<Event> events = new ArrayList<>();
     private long bytes;
 
@@ -111,71 +108,50 @@ final class ChangeFeed implements AutoCloseable {
     private @Nullable KvException failure;
 
     @Override
-    public void response(WatchResponse response) {
-      lock.lock();
-      try {
-        if (response.getEventsCount() == 0 || hasOverflowed) {
-          return;
-        }
-        source.noteCluster(response.getHeader());
-        hasOverflowed = bytes >= MAX_BUFFER_BYTES;
-        if (!hasOverflowed) {
-          events.addAll(response.getEventsList());
-          bytes +=
-              response.getSerializedSize()
-                  + (long) EVENT_OVERHEAD_BYTES * response.getEventsCount();
-        }
-        changed.signalAll();
-      } finally {
-        lock.unlock();
+    public synchronized void response(WatchResponse response) {
+      if (response.getEventsCount() == 0 || hasOverflowed) {
+        return;
       }
+      source.noteCluster(response.getHeader());
+      hasOverflowed = bytes >= MAX_BUFFER_BYTES;
+      if (!hasOverflowed) {
+        events.addAll(response.getEventsList());
+        bytes +=
+            response.getSerializedSize() + (long) EVENT_OVERHEAD_BYTES * response.getEventsCount();
+      }
+      notifyAll();
     }
 
     @Override
-    public void ended(KvException reason) {
-      lock.lock();
-      try {
-        failure = reason;
-        changed.signalAll();
-      } finally {
-        lock.unlock();
-      }
+    public synchronized void ended(KvException reason) {
+      failure = reason;
+      notifyAll();
     }
 
-    List<Event> take() throws InterruptedException {
-      lock.lock();
-      try {
-        long deadlineNanos = System.nanoTime() + timeout.toNanos();
-        while (events.isEmpty()) {
-          if (failure != null && EtcdError.TOO_LARGE.matches(failure)) {
-            throw new OutOfSyncException(
-                "the source sent more changes at once than the import accepts");
-          } else if (failure != null) {
-            throw Store.unlessCompacted(failure);
-          }
-          hasTimedOut = System.nanoTime() - deadlineNanos >= 0;
-          if (hasTimedOut) {
-            throw TrimaranException.unavailable("the source's watch sends no events", "");
-          }
-          changed.awaitNanos(deadlineNanos - System.nanoTime());
+    synchronized List<Event> take() throws InterruptedException {
+      long deadlineNanos = System.nanoTime() + timeout.toNanos();
+      while (events.isEmpty()) {
+        if (failure != null && EtcdError.TOO_LARGE.matches(failure)) {
+          throw new OutOfSyncException(
+              "the source sent more changes at once than the import accepts");
+        } else if (failure != null) {
+          throw Store.unlessCompacted(failure);
         }
-        List<Event> taken = events;
-        events = new ArrayList<>();
-        bytes = 0;
-        revision = taken.getLast().getKv().getModRevision();
-        return taken;
-      } finally {
-        lock.unlock();
+        hasTimedOut = System.nanoTime() - deadlineNanos >= 0;
+        if (hasTimedOut) {
+          throw TrimaranException.unavailable("the source's watch sends no events", "");
+        }
+        TimeUnit.NANOSECONDS.timedWait(this, deadlineNanos - System.nanoTime());
       }
+      List<Event> taken = events;
+      events = new ArrayList<>();
+      bytes = 0;
+      revision = taken.getLast().getKv().getModRevision();
+      return taken;
     }
 
-    boolean isExhausted() {
-      lock.lock();
-      try {
-        return hasTimedOut || events.isEmpty() && (hasOverflowed || failure != null);
-      } finally {
-        lock.unlock();
-      }
+    synchronized boolean isExhausted() {
+      return hasTimedOut || events.isEmpty() && (hasOverflowed || failure != null);
     }
   }
 }

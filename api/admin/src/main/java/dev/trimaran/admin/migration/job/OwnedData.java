@@ -19,7 +19,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -51,7 +50,6 @@ public final class OwnedData {
     void forEach(LongConsumer items);
   }
 
-  private final ReentrantLock lock = new ReentrantLock();
   private final Path file;
   private final boolean overwrites;
   private final Set<Long> recent = new HashSet<>();
@@ -87,53 +85,38 @@ public final class OwnedData {
   }
 
   /** Takes over the existing data that {@link ImportJob#begin} has allowed the import to change. */
-  public void begin(ImportState state, Inventory target) {
-    lock.lock();
-    try {
-      if (overwrites || !existsFor(state)) {
-        replace(overwrites || state.isResumed() ? target : ignored -> {});
-        state.save(Map.of(PRESENT, "1"));
-      }
-    } finally {
-      lock.unlock();
+  public synchronized void begin(ImportState state, Inventory target) {
+    if (overwrites || !existsFor(state)) {
+      replace(overwrites || state.isResumed() ? target : ignored -> {});
+      state.save(Map.of(PRESENT, "1"));
     }
   }
 
   /** Records items that the import is about to write. */
-  public void add(List<Long> items) {
-    lock.lock();
-    try {
-      if (items.isEmpty()) {
-        return;
-      }
-      ByteBuffer bytes = ByteBuffer.allocate(items.size() * Long.BYTES);
-      items.forEach(bytes::putLong);
-      try (var channel =
-          FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-        Channels.newOutputStream(channel.position(size * Long.BYTES)).write(bytes.array());
-        channel.force(false);
-      } catch (IOException e) {
-        throw failed(e);
-      }
-      size += items.size();
-      if (sorted != null && recent.size() < MAX_RECENT) {
-        recent.addAll(items);
-      } else {
-        unload();
-      }
-    } finally {
-      lock.unlock();
+  public synchronized void add(List<Long> items) {
+    if (items.isEmpty()) {
+      return;
+    }
+    ByteBuffer bytes = ByteBuffer.allocate(items.size() * Long.BYTES);
+    items.forEach(bytes::putLong);
+    try (var channel =
+        FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+      Channels.newOutputStream(channel.position(size * Long.BYTES)).write(bytes.array());
+      channel.force(false);
+    } catch (IOException e) {
+      throw failed(e);
+    }
+    size += items.size();
+    if (sorted != null && recent.size() < MAX_RECENT) {
+      recent.addAll(items);
+    } else {
+      unload();
     }
   }
 
   /** Returns whether the import may replace or delete an item. */
-  public boolean contains(long item) {
-    lock.lock();
-    try {
-      return overwrites || recent.contains(item) || Arrays.binarySearch(load(), item) >= 0;
-    } finally {
-      lock.unlock();
-    }
+  public synchronized boolean contains(long item) {
+    return overwrites || recent.contains(item) || Arrays.binarySearch(load(), item) >= 0;
   }
 
   /** Stops the import unless it may replace or delete an item. */
@@ -147,22 +130,17 @@ public final class OwnedData {
   }
 
   /** Drops the hashes of deleted items if they fill most of the file, which limits its size. */
-  public void compact(LongSupplier targetKeys, Inventory target) {
-    lock.lock();
-    try {
-      if (size > maxSize) {
-        maxSize = MAX_OBSOLETE + 2 * targetKeys.getAsLong();
-      }
-      if (size > maxSize) {
-        replace(kept ->
-            target.forEach(item -> {
-              if (contains(item)) {
-                kept.accept(item);
-              }
-            }));
-      }
-    } finally {
-      lock.unlock();
+  public synchronized void compact(LongSupplier targetKeys, Inventory target) {
+    if (size > maxSize) {
+      maxSize = MAX_OBSOLETE + 2 * targetKeys.getAsLong();
+    }
+    if (size > maxSize) {
+      replace(kept ->
+          target.forEach(item -> {
+            if (contains(item)) {
+              kept.accept(item);
+            }
+          }));
     }
   }
 

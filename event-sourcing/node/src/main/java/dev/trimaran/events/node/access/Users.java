@@ -28,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -64,7 +63,7 @@ final class Users {
   private final SizedCache<LookupResult> cache;
 
   /** An account can be large, so only one is read and parsed at a time. */
-  private final ReentrantLock loading = new ReentrantLock();
+  private final Object loading = new Object();
 
   /** The hashes of the default and configured passwords, by password. */
   private final Map<String, PasswordHash> initialHashes = new ConcurrentHashMap<>();
@@ -209,8 +208,7 @@ final class Users {
   }
 
   private @Nullable User read(String login) throws IOException {
-    loading.lock();
-    try {
+    synchronized (loading) {
       List<RecordedEvent> last =
           reader
               .readStream(STREAM_PREFIX + login, Long.MAX_VALUE, Direction.BACKWARDS, 1, PAGE_BYTES)
@@ -218,8 +216,6 @@ final class Users {
       return last.isEmpty()
           ? null
           : UserDocument.read(last.getFirst().event().data(), last.getFirst().created());
-    } finally {
-      loading.unlock();
     }
   }
 

@@ -5,8 +5,6 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Sends messages no faster than the client reads them, by blocking the sending thread while the
@@ -15,12 +13,10 @@ import java.util.concurrent.locks.ReentrantLock;
 public final class FlowControlledSender<T> {
 
   private final ServerCallStreamObserver<T> observer;
-  private final ReentrantLock lock = new ReentrantLock();
-  private final Condition changed = lock.newCondition();
   private volatile boolean closed;
 
   /** Serializes the use of the observer, because any thread may end the call. */
-  private final ReentrantLock writing = new ReentrantLock();
+  private final Object writing = new Object();
 
   /** Creates a sender. gRPC requires this to happen before the service method returns. */
   public FlowControlledSender(ServerCallStreamObserver<T> observer) {
@@ -39,13 +35,8 @@ public final class FlowControlledSender<T> {
     });
   }
 
-  private void signal() {
-    lock.lock();
-    try {
-      changed.signalAll();
-    } finally {
-      lock.unlock();
-    }
+  private synchronized void signal() {
+    notifyAll();
   }
 
   /**
@@ -78,27 +69,19 @@ public final class FlowControlledSender<T> {
     }
   }
 
-  private void awaitSignal() throws InterruptedException {
-    lock.lock();
-    try {
-      while (!observer.isReady() && !isCancelled()) {
-        changed.await();
-      }
-    } finally {
-      lock.unlock();
+  private synchronized void awaitSignal() throws InterruptedException {
+    while (!observer.isReady() && !isCancelled()) {
+      wait();
     }
   }
 
   /** Waits for the given time, or until the client cancels the call. */
-  void pause(Duration time) throws InterruptedException {
-    lock.lock();
-    try {
-      long remaining = TimeUnit.NANOSECONDS.convert(time);
-      while (remaining > 0 && !isCancelled()) {
-        remaining = changed.awaitNanos(remaining);
-      }
-    } finally {
-      lock.unlock();
+  synchronized void pause(Duration time) throws InterruptedException {
+    long remaining = TimeUnit.NANOSECONDS.convert(time);
+    while (remaining > 0 && !isCancelled()) {
+      long start = System.nanoTime();
+      TimeUnit.NANOSECONDS.timedWait(this, remaining);
+      remaining -= System.nanoTime() - start;
     }
   }
 
@@ -123,13 +106,10 @@ public final class FlowControlledSender<T> {
   }
 
   private void ifOpen(Runnable action) {
-    writing.lock();
-    try {
+    synchronized (writing) {
       if (!isCancelled()) {
         action.run();
       }
-    } finally {
-      writing.unlock();
     }
   }
 }

@@ -21,7 +21,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.util.List;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,7 +58,7 @@ final class EntryEvents implements AutoCloseable {
       EventIndex index,
       LogReader log,
       LruCache<CommandMap.Key, CommandMap> maps,
-      ReentrantLock scanLock,
+      Object scanLock,
       Semaphore logReads,
       int maxArrayBytes) {}
 
@@ -212,12 +211,9 @@ final class EntryEvents implements AutoCloseable {
     if (command.size() < MIN_SHARED_SCAN_BYTES) {
       return scan(key, command);
     }
-    sources.scanLock.lock();
-    try {
+    synchronized (sources.scanLock) {
       CommandMap known = sources.maps.get(key);
       return known == null ? scan(key, command) : known;
-    } finally {
-      sources.scanLock.unlock();
     }
   }
 

@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +49,7 @@ final class EventFetcher {
             index,
             log,
             index.caches().newReaderCache(),
-            new ReentrantLock(),
+            new Object(),
             new Semaphore(MAX_LOG_READS),
             Integer.MAX_VALUE),
         () -> null);

@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,7 +37,6 @@ final class TableWriter implements Poller {
   private final EventTable table;
   private final TableContext context;
   private final Loops.Loop loop;
-  private final ReentrantLock lock = new ReentrantLock();
 
   /** Each job has one disk operation in progress, or one element in {@link #outcomes}. */
   private final List<RunJob> jobs = new ArrayList<>();
@@ -73,23 +71,18 @@ final class TableWriter implements Poller {
 
   /** A blocked replay also calls this method, because a simulation runs no loop meanwhile. */
   @Override
-  public long poll(long nowNanos) {
-    lock.lock();
-    try {
-      for (int due = outcomes.size(); due > 0 && !isStopped; due--) {
-        advance(outcomes.remove());
-      }
-      if (isStopped || table.isDamaged()) {
-        return IDLE;
-      }
-      if (nowNanos >= notBefore) {
-        startJobs();
-      }
-      boolean awaitsCheckpoint = table.deleteObsolete();
-      return awaitsCheckpoint || nowNanos < notBefore ? nowNanos + RETRY_NANOS : IDLE;
-    } finally {
-      lock.unlock();
+  public synchronized long poll(long nowNanos) {
+    for (int due = outcomes.size(); due > 0 && !isStopped; due--) {
+      advance(outcomes.remove());
     }
+    if (isStopped || table.isDamaged()) {
+      return IDLE;
+    }
+    if (nowNanos >= notBefore) {
+      startJobs();
+    }
+    boolean awaitsCheckpoint = table.deleteObsolete();
+    return awaitsCheckpoint || nowNanos < notBefore ? nowNanos + RETRY_NANOS : IDLE;
   }
 
   private void startJobs() {
@@ -189,12 +182,9 @@ final class TableWriter implements Poller {
   void stop() {
     isStopped = true;
     loop.stop();
-    lock.lock();
-    try {
+    synchronized (this) {
       jobs.forEach(RunJob::abandon);
       jobs.clear();
-    } finally {
-      lock.unlock();
     }
   }
 }
