@@ -1,12 +1,15 @@
 package dev.trimaran.cache.node.execution;
 
-import java.io.ByteArrayOutputStream;
-import java.io.DataOutputStream;
-import java.io.IOException;
+import static java.lang.constant.ConstantDescs.CD_int;
+
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.CodeBuilder;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
-import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,12 +27,6 @@ public final class StackProbe {
 
   /** Too long to be inlined, which would move the check out of the {@code try} block. */
   private static final int PADDING_BYTES = 400;
-
-  /**
-   * {@code return 1 / argument}. A division can fall back to the interpreter, so the compilers must
-   * keep the check.
-   */
-  private static final byte[] BODY = {0x04, 0x1a, 0x6c, (byte) 0xac};
 
   private static final @Nullable MethodHandle COMMAND_FRAME = define(32 << 10);
   private static final @Nullable MethodHandle HANDOFF_FRAME = define(16 << 10);
@@ -63,38 +60,28 @@ public final class StackProbe {
           MethodHandles.lookup().defineHiddenClass(classFile(frameBytes / Long.BYTES), true);
       return hidden.findStatic(
           hidden.lookupClass(), "run", MethodType.methodType(int.class, int.class));
-    } catch (IOException | ReflectiveOperationException | RuntimeException | Error e) {
+    } catch (ReflectiveOperationException | RuntimeException | Error e) {
       return null;
     }
   }
 
-  /** See The Java Virtual Machine Specification, chapter 4. */
-  private static byte[] classFile(int localVariables) throws IOException {
-    var bytes = new ByteArrayOutputStream();
-    var out = new DataOutputStream(bytes);
-    out.writeInt(0xCAFEBABE);
-    writeShorts(out, 0, 65, 8); // Java 21, and the constants 1 to 7.
-    String name = StackProbe.class.getName().replace('.', '/') + "Frame";
-    for (String text : List.of(name, "java/lang/Object", "run", "(I)I", "Code")) {
-      out.writeByte(1);
-      out.writeUTF(text);
-    }
-    out.write(new byte[] {7, 0, 1, 7, 0, 2}); // The classes that constants 1 and 2 name.
-    writeShorts(out, 0x10, 6, 7, 0, 0, 1); // A final class with only one method.
-    writeShorts(out, 0x08, 3, 4, 1, 5); // static int run(int), and its Code attribute.
-    int codeBytes = PADDING_BYTES + BODY.length;
-    out.writeInt(12 + codeBytes);
-    writeShorts(out, 2, localVariables);
-    out.writeInt(codeBytes);
-    out.write(new byte[PADDING_BYTES]); // nop
-    out.write(BODY);
-    writeShorts(out, 0, 0, 0); // No exception handlers or further attributes.
-    return bytes.toByteArray();
-  }
-
-  private static void writeShorts(DataOutputStream out, int... values) throws IOException {
-    for (int value : values) {
-      out.writeShort(value);
-    }
+  /**
+   * Returns a class with the method {@code static int run(int n) { return 1 / n; }}. A division can
+   * fall back to the interpreter, so the compilers must keep the check.
+   */
+  private static byte[] classFile(int localVariables) {
+    Consumer<CodeBuilder> body =
+        code -> {
+          for (int i = 0; i < PADDING_BYTES; i++) {
+            code.nop();
+          }
+          code.iconst_1().iload(0).idiv().dup().istore(localVariables - 1).ireturn();
+        };
+    return ClassFile.of()
+        .build(
+            ClassDesc.of(StackProbe.class.getName() + "Frame"),
+            type ->
+                type.withMethodBody(
+                    "run", MethodTypeDesc.of(CD_int, CD_int), ClassFile.ACC_STATIC, body));
   }
 }

@@ -9,7 +9,7 @@ class StackProbeTest {
   @Test
   void aClassThatTheRuntimeRejectsDisablesTheProbeWithoutAnError() {
     assertThat(StackProbe.hasRoom()).isTrue();
-    // The method's argument does not fit in a frame without local variables.
+    // A frame without local variables is invalid.
     assertThat(StackProbe.define(0)).isNull();
   }
 }
