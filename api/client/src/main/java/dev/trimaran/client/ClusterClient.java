@@ -1,8 +1,8 @@
 package dev.trimaran.client;
 
 import dev.trimaran.base.reflect.TypeCaches;
+import dev.trimaran.base.value.Codec;
 import dev.trimaran.client.api.CacheOptions;
-import dev.trimaran.client.api.Codec;
 import dev.trimaran.client.api.Counter;
 import dev.trimaran.client.api.DistributedCache;
 import dev.trimaran.client.api.DistributedMap;

@@ -1,7 +1,7 @@
 package dev.trimaran.client;
 
+import dev.trimaran.base.value.Codec;
 import dev.trimaran.client.api.CacheOptions;
-import dev.trimaran.client.api.Codec;
 import dev.trimaran.client.api.Counter;
 import dev.trimaran.client.api.DistributedCache;
 import dev.trimaran.client.api.DistributedMap;
@@ -49,29 +49,29 @@ public interface Trimaran extends AutoCloseable {
     return new TrimaranBuilder();
   }
 
-  /** Returns the map with a name, using the {@linkplain Codec#of(Class) default codecs}. */
+  /**
+   * Returns the map with a name, using the {@linkplain dev.trimaran.client.api.Codec#of(Class)
+   * default codecs}.
+   */
   default <K, V> DistributedMap<K, V> map(String name, Class<K> keys, Class<V> values) {
-    return map(name, KeyCodecs.of(keys), Codec.of(values));
+    return map(name, KeyCodecs.of(keys), dev.trimaran.client.api.Codec.of(values));
   }
 
   /** Returns the map with a name. A map that was never written to is empty. */
   <K, V> DistributedMap<K, V> map(String name, Codec<K> keys, Codec<V> values);
-
-  /** Returns the map with a name, using any codecs. */
-  default <K, V> DistributedMap<K, V> map(
-      String name, dev.trimaran.base.value.Codec<K> keys, dev.trimaran.base.value.Codec<V> values) {
-    return map(name, adapt(keys), adapt(values));
-  }
 
   /** Returns the cache with a name, using the default codecs and options. */
   default <K, V> DistributedCache<K, V> cache(String name, Class<K> keys, Class<V> values) {
     return cache(name, keys, values, CacheOptions.defaults());
   }
 
-  /** Returns the cache with a name, using the {@linkplain Codec#of(Class) default codecs}. */
+  /**
+   * Returns the cache with a name, using the {@linkplain dev.trimaran.client.api.Codec#of(Class)
+   * default codecs}.
+   */
   default <K, V> DistributedCache<K, V> cache(
       String name, Class<K> keys, Class<V> values, CacheOptions options) {
-    return cache(name, KeyCodecs.of(keys), Codec.of(values), options);
+    return cache(name, KeyCodecs.of(keys), dev.trimaran.client.api.Codec.of(values), options);
   }
 
   /** Returns the cache with a name, using the default options. */
@@ -86,25 +86,6 @@ public interface Trimaran extends AutoCloseable {
    */
   <K, V> DistributedCache<K, V> cache(
       String name, Codec<K> keys, Codec<V> values, CacheOptions options);
-
-  /** Returns the cache with a name, using any codecs and the default options. */
-  default <K, V> DistributedCache<K, V> cache(
-      String name, dev.trimaran.base.value.Codec<K> keys, dev.trimaran.base.value.Codec<V> values) {
-    return cache(name, keys, values, CacheOptions.defaults());
-  }
-
-  /** Returns the cache with a name, using any codecs. */
-  default <K, V> DistributedCache<K, V> cache(
-      String name,
-      dev.trimaran.base.value.Codec<K> keys,
-      dev.trimaran.base.value.Codec<V> values,
-      CacheOptions options) {
-    return cache(name, adapt(keys), adapt(values), options);
-  }
-
-  private static <T> Codec<T> adapt(dev.trimaran.base.value.Codec<T> codec) {
-    return codec instanceof Codec<T> same ? same : Codec.of(codec::encode, codec::decode);
-  }
 
   /**
    * Returns the lock with a name, which applies to the whole cluster. Acquiring it fails while

@@ -19,12 +19,6 @@ import java.util.function.Function;
  * {@code --add-reads tools.jackson.module.kotlin=YOUR_MODULE}.
  */
 public interface Codec<T> extends dev.trimaran.base.value.Codec<T> {
-  @Override
-  byte[] encode(T value);
-
-  @Override
-  T decode(byte[] bytes);
-
   /**
    * Returns the default codec of a class. Strings are stored as UTF-8, byte arrays unchanged, UUIDs
    * and enum constants as plain text, and everything else, including numbers, as JSON. No class is

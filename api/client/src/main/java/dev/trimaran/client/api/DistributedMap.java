@@ -103,15 +103,11 @@ public interface DistributedMap<K, V> extends Iterable<Map.Entry<K, V>> {
    * values. Operations on one key and {@code clear} are atomic, and functions may be called more
    * than once. Iterators behave like {@link #iterator}, and also support removal.
    */
-  default ConcurrentMap<K, V> asMap() {
-    throw new UnsupportedOperationException(getClass().getName() + " does not implement asMap");
-  }
+  ConcurrentMap<K, V> asMap();
 
   /**
    * Starts to keep all entries in this process. This method returns at once, even if the cluster is
    * unavailable. Each copy has its own watch and thread, so create one and share it.
    */
-  default LocalCopy<K, V> localCopy() {
-    throw new UnsupportedOperationException(getClass().getName() + " does not implement localCopy");
-  }
+  LocalCopy<K, V> localCopy();
 }

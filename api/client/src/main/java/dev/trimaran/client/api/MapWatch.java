@@ -8,9 +8,7 @@ public interface MapWatch extends AutoCloseable {
    * Waits until the listener has received the entries that existed at the start. Returns false if
    * the timeout expires or the watch is closed first.
    */
-  default boolean awaitReady(Duration timeout) throws InterruptedException {
-    throw new UnsupportedOperationException("this is not a watch of a Trimaran client");
-  }
+  boolean awaitReady(Duration timeout) throws InterruptedException;
 
   /**
    * Stops the watch. A call of the listener that is in progress on another thread is interrupted.

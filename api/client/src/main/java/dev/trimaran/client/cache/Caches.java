@@ -3,8 +3,8 @@ package dev.trimaran.client.cache;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.trimaran.base.value.Codec;
 import dev.trimaran.client.api.CacheOptions;
-import dev.trimaran.client.api.Codec;
 import dev.trimaran.client.api.DistributedCache;
 import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.TrimaranException;

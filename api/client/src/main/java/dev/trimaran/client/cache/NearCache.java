@@ -1,7 +1,7 @@
 package dev.trimaran.client.cache;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.trimaran.client.api.Codec;
+import dev.trimaran.base.value.Codec;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;

@@ -290,34 +290,4 @@ public abstract sealed class TrimaranException extends RuntimeException implemen
     }
     return copy(message, newHint).copyMentioning();
   }
-
-  /**
-   * Returns a copy with other texts.
-   *
-   * @deprecated use {@link #withMessage} and {@link #withHint(String)}
-   */
-  @Deprecated(since = "0.5.0")
-  public TrimaranException reword(String message, String newHint) {
-    return copy(message, newHint);
-  }
-
-  /**
-   * Returns a copy that records which phrases its texts contain.
-   *
-   * @deprecated serves only the {@code trimaran} command
-   */
-  @Deprecated(since = "0.5.0")
-  public TrimaranException mentioning(Phrase... used) {
-    return copyMentioning(used);
-  }
-
-  /**
-   * Returns a copy with a program's own wording for its phrases.
-   *
-   * @deprecated serves only the {@code trimaran} command
-   */
-  @Deprecated(since = "0.5.0")
-  public TrimaranException rephrase(Function<Phrase, String> wording) {
-    return copyRephrased(wording);
-  }
 }

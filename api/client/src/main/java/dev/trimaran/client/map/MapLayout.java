@@ -1,7 +1,7 @@
 package dev.trimaran.client.map;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.client.api.Codec;
+import dev.trimaran.base.value.Codec;
 import dev.trimaran.client.codec.Codecs;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.kv.Requests;
