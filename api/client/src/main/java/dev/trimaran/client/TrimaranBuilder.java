@@ -64,8 +64,7 @@ public final class TrimaranBuilder {
    * <p>Addresses that cannot be discovered follow as parameters, as in {@code
    * trimaran://db1?cache=db1:16379&events=db1:12113}.
    *
-   * <p>The client checks for new members every 30 seconds. It cannot discover the cache and event
-   * store of Trimaran 0.3.0; use {@link #redis} and {@link #eventStore} for them.
+   * <p>The client checks for new members every 30 seconds.
    */
   public TrimaranBuilder uri(String uri) {
     String scheme = uri.strip().split("://", 2)[0].toLowerCase(Locale.ROOT);

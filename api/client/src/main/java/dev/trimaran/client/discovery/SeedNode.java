@@ -86,8 +86,7 @@ public final class SeedNode {
     Map<?, ?> report = json(address, "/endpoints", config);
     if (!report.containsKey("incarnation")) {
       throw unsupported(
-          address
-              + " does not report its addresses: it is not a client port of Trimaran 0.4.0 or later");
+          address + " does not report its addresses: it is not a client port of Trimaran");
     }
     return report;
   }

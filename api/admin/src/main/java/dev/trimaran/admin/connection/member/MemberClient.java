@@ -163,8 +163,8 @@ public final class MemberClient implements AutoCloseable {
       return new Rejected(
           Rejected.Reason.UNSUPPORTED,
           "UNSUPPORTED",
-          addresses + " cannot change members: the server is not Trimaran 0.3.0 or later",
-          "upgrade all nodes first; for an etcd cluster, use etcdctl member");
+          addresses + " cannot change members: the server is not Trimaran",
+          "for an etcd cluster, use etcdctl member");
     }
     if (TransportErrors.isOtherProtocol(failure)) {
       return Service.KV.wrongProtocolError(addresses);
