@@ -1,5 +1,6 @@
 package dev.trimaran.client.cache;
 
+import dev.trimaran.base.resp.RespParser;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.Failures;
@@ -55,7 +56,7 @@ public final class CacheFailures {
 
   /** Checks one reply to {@link Lane#greeting}. */
   static void checkGreeting(String address, Object reply, boolean requestsQuorum) {
-    if (reply instanceof Resp.Failure(String text)) {
+    if (reply instanceof RespParser.Failure(String text)) {
       RedisError kind = RedisError.of(text);
       if (kind
           == RedisError

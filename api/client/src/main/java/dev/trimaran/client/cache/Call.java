@@ -1,5 +1,6 @@
 package dev.trimaran.client.cache;
 
+import dev.trimaran.base.resp.RespParser;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.OutcomeUnknown;
 import dev.trimaran.client.failure.TrimaranException.Rejected;
@@ -33,7 +34,7 @@ final class Call {
     TrimaranException worst = null;
     List<byte[]> rejected = new ArrayList<>();
     for (int i = 0; i < received.size(); i++) {
-      if (received.get(i) instanceof Resp.Failure(String text)) {
+      if (received.get(i) instanceof RespParser.Failure(String text)) {
         TrimaranException failure = CacheFailures.ofReply(address, text);
         if (!lane.writes()) {
           replies.clear();

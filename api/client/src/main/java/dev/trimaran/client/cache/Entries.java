@@ -1,6 +1,7 @@
 package dev.trimaran.client.cache;
 
 import dev.trimaran.base.codec.Reservations;
+import dev.trimaran.base.resp.RespParser;
 import dev.trimaran.client.api.CacheOptions;
 import dev.trimaran.client.failure.TrimaranException.Rejected;
 import java.util.ArrayList;
@@ -85,7 +86,7 @@ final class Entries {
       List<Object> values = new ArrayList<>();
       for (int i = 0; i < page.size(); i++) {
         List<?> result = (List<?>) replies.get(4 * i + 3);
-        if (result.get(0) instanceof Resp.Failure(String text)) {
+        if (result.get(0) instanceof RespParser.Failure(String text)) {
           throw CacheFailures.ofReply("the cache", text);
         }
         if (result.get(0) instanceof byte[] value

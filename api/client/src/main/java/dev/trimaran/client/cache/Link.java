@@ -1,5 +1,6 @@
 package dev.trimaran.client.cache;
 
+import dev.trimaran.base.resp.RespParser;
 import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
@@ -208,7 +209,7 @@ final class Link {
   }
 
   private void received(Object reply) {
-    if (reply instanceof Resp.Push(List<?> message)) {
+    if (reply instanceof RespParser.Push(List<?> message)) {
       if (message.getLast() instanceof List<?> keys) {
         keys.forEach(key -> invalidations.invalidate((byte[]) key));
       } else {
@@ -231,7 +232,7 @@ final class Link {
       }
     } else if (inFlight.element().add(reply)) {
       inFlight.remove();
-      if (reply instanceof Resp.Failure(String text)
+      if (reply instanceof RespParser.Failure(String text)
           && RedisError.of(text) == RedisError.TOO_LARGE) {
         // The server is about to disconnect, which would leave the next write's outcome unknown.
         fail(new IOException(text));

@@ -1,5 +1,6 @@
 package dev.trimaran.client.cache;
 
+import dev.trimaran.base.resp.RespParser;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Rejected;
 import java.util.Arrays;
@@ -46,7 +47,7 @@ final class Load {
           "getOrRefresh needs soft TTLs, which this server does not have",
           "use getOrLoad with Redis and Valkey");
     }
-    Object token = lease == null ? Resp.NIL : lease.token();
+    Object token = lease == null ? RespParser.NIL : lease.token();
     if (lease != null && lease.value() instanceof byte[] value) {
       entries.region.remoteHits.increment();
       if (token instanceof byte[] granted) {
@@ -154,7 +155,7 @@ final class Load {
 
   /** Stores the value and then removes the marker, in the order on which {@code clear} relies. */
   private boolean fill(byte[] token, byte[] value) {
-    // A clear by release 0.5.0 deletes only the marker, and no clear finds an evicted marker.
+    // If the marker was evicted, a clear may have missed this load.
     if (!(entries.read("GET", entries.region.name(marker)) instanceof byte[] marked)
         || !Arrays.equals(marked, token)) {
       return false;

@@ -2,6 +2,7 @@ package dev.trimaran.client.cache;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.base.resp.RespParser;
 import dev.trimaran.base.retry.ExponentialBackoff;
 import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.TrimaranException;
@@ -292,7 +293,7 @@ final class Nodes {
       Object reply =
           exchange.state() == Exchange.State.ANSWERED ? exchange.replies.getFirst() : null;
       if (reply == null
-          || reply instanceof Resp.Failure(String text)
+          || reply instanceof RespParser.Failure(String text)
               && RedisError.of(text) == RedisError.TEMPORARY) {
         routes.markFailed(address);
       } else if (reply instanceof List) {

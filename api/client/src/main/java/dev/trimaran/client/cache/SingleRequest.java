@@ -1,5 +1,6 @@
 package dev.trimaran.client.cache;
 
+import dev.trimaran.base.resp.RespParser;
 import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.TrimaranException;
 import java.util.List;
@@ -21,7 +22,7 @@ public final class SingleRequest {
         Exchange exchange = link.submit(List.of(Resp.command(words)));
         link.await(exchange, config.timeout().toNanos());
         if (exchange.state() == Exchange.State.ANSWERED) {
-          if (exchange.replies.getFirst() instanceof Resp.Failure(String text)) {
+          if (exchange.replies.getFirst() instanceof RespParser.Failure(String text)) {
             throw CacheFailures.errorReply(address, text);
           }
           return Resp.toText(exchange.replies.getFirst());

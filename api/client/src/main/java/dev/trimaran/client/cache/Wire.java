@@ -151,12 +151,7 @@ final class Wire {
   }
 
   private void parse(Consumer<Object> replies) throws IOException {
-    received.flip();
-    for (Object reply = Resp.parse(received, replies);
-        reply != null;
-        reply = Resp.parse(received, replies)) {
-      replies.accept(reply);
-    }
+    Resp.readAll(received.flip(), replies);
     if (received.position() == 0) {
       received.position(
           received.limit()); // Do not copy a large, incomplete reply after every read.

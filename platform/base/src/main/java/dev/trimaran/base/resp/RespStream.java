@@ -9,18 +9,25 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StreamCorruptedException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.LongConsumer;
 
-/** Encodes commands, and reads RESP2 replies from a stream. */
-public final class RespStream {
+/** Encodes commands, and reads RESP2 replies from a blocking stream. */
+public final class RespStream extends RespParser {
 
   /** The heap that a reply takes in addition to its bytes. */
   private static final int REPLY_BYTES = 64;
 
+  /** The type, the digits of an int, and two line breaks. */
+  private static final int MAX_HEADER_BYTES = 16;
+
   private final DataInputStream in;
   private final LongConsumer meter;
+  private int keptBytes;
 
   public RespStream(InputStream in) {
     this(in, bytes -> {});
@@ -38,16 +45,25 @@ public final class RespStream {
 
   /** Encodes a command. A word is a byte array or is sent as its string form. */
   public static byte[] encode(List<?> words) {
-    var out = new ByteArrayOutputStream();
-    out.writeBytes(("*" + words.size() + "\r\n").getBytes(UTF_8));
-    for (Object word : words) {
-      byte[] bytes = word instanceof byte[] raw ? raw : word.toString().getBytes(UTF_8);
-      out.writeBytes(("$" + bytes.length + "\r\n").getBytes(UTF_8));
-      out.writeBytes(bytes);
-      out.write('\r');
-      out.write('\n');
+    byte[][] encoded = new byte[words.size()][];
+    int size = MAX_HEADER_BYTES;
+    for (int i = 0; i < encoded.length; i++) {
+      encoded[i] =
+          words.get(i) instanceof byte[] raw ? raw : words.get(i).toString().getBytes(UTF_8);
+      size += MAX_HEADER_BYTES + encoded[i].length;
     }
-    return out.toByteArray();
+    ByteBuffer out = header(ByteBuffer.allocate(size), '*', encoded.length);
+    for (byte[] word : encoded) {
+      header(out, '$', word.length).put(word).put((byte) '\r').put((byte) '\n');
+    }
+    return Arrays.copyOf(out.array(), out.position());
+  }
+
+  private static ByteBuffer header(ByteBuffer out, char type, int size) {
+    return out.put((byte) type)
+        .put(Integer.toString(size).getBytes(UTF_8))
+        .put((byte) '\r')
+        .put((byte) '\n');
   }
 
   /**
@@ -58,16 +74,38 @@ public final class RespStream {
    * @throws StreamCorruptedException if a reply is malformed
    */
   public List<Reply> read(int count, int maxBytes) throws IOException {
+    keptBytes = maxBytes;
+    List<Reply> replies = new ArrayList<>();
     try {
-      return readReplies(count, maxBytes);
-    } catch (EOFException e) {
+      while (replies.size() < count) {
+        replies.add(toReply(Objects.requireNonNull(parse())));
+      }
+    } catch (EOFException _) {
       throw new EOFException("the cache closed the connection");
-    } catch (NumberFormatException e) {
-      throw new StreamCorruptedException("the reply is not valid RESP2");
     }
+    return replies;
   }
 
-  private byte[] readLine() throws IOException {
+  private static Reply toReply(Object value) {
+    return switch (value) {
+      case Reply.Bulk bulk -> bulk;
+      case byte[] text -> new Reply.Bulk(text, text.length);
+      case Long number -> new Reply.Int(number);
+      case Failure(String text) -> new Reply.Failure(text);
+      case List<?> elements -> new Reply.Array(elements.stream().map(RespStream::toReply).toList());
+      case Push(List<?> elements) -> toReply(elements);
+      default -> new Reply.Bulk(new byte[0], 0);
+    };
+  }
+
+  @Override
+  protected int next() throws IOException {
+    meter.accept(REPLY_BYTES);
+    return in.readUnsignedByte();
+  }
+
+  @Override
+  protected byte[] line() throws IOException {
     var line = new ByteArrayOutputStream();
     for (byte next = in.readByte(); next != '\r'; next = in.readByte()) {
       line.write(next);
@@ -76,38 +114,12 @@ public final class RespStream {
     return line.toByteArray();
   }
 
-  private long readNumber() throws IOException {
-    return Long.parseLong(new String(readLine(), UTF_8));
-  }
-
-  private List<Reply> readReplies(long count, int maxBytes) throws IOException {
-    List<Reply> replies = new ArrayList<>();
-    while (replies.size() < count) {
-      meter.accept(REPLY_BYTES);
-      replies.add(
-          switch (in.readByte()) {
-            case '+' -> {
-              byte[] status = readLine();
-              yield new Reply.Bulk(status, status.length);
-            }
-            case '-' -> new Reply.Failure(new String(readLine(), UTF_8));
-            case ':' -> new Reply.Int(readNumber());
-            case '*' -> new Reply.Array(readReplies(readNumber(), maxBytes));
-            case '$' -> readBulk(readNumber(), maxBytes);
-            default -> throw new StreamCorruptedException("the reply is not valid RESP2");
-          });
-    }
-    return replies;
-  }
-
-  private Reply.Bulk readBulk(long size, int maxBytes) throws IOException {
-    if (size < 0) {
-      return new Reply.Bulk(new byte[0], 0);
-    }
-    meter.accept(Math.min(size, maxBytes));
-    byte[] head = new byte[(int) Math.min(size, maxBytes)];
+  @Override
+  protected Reply.Bulk string(int size) throws IOException {
+    meter.accept(Math.min(size, keptBytes));
+    byte[] head = new byte[Math.min(size, keptBytes)];
     in.readFully(head);
-    in.skipNBytes(size - head.length + "\r\n".length());
+    in.skipNBytes((long) size - head.length + "\r\n".length());
     return new Reply.Bulk(head, size);
   }
 }

@@ -1,4 +1,4 @@
-/** The client side of Redis's protocol on blocking streams, for modules without a Redis library. */
+/** The client side of Redis's protocol, for modules without a Redis library. */
 @NullMarked
 package dev.trimaran.base.resp;
 

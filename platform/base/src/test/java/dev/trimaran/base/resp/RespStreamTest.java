@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.io.StreamCorruptedException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RespStreamTest {
 
@@ -37,6 +39,27 @@ class RespStreamTest {
             new Reply.Int(-7),
             new Reply.Bulk("ab".getBytes(UTF_8), 5));
     assertThat(replies.getLast().text()).isEqualTo("OK");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "%1\r\n+a\r\n,b\r\n",
+        "~2\r\n=1\r\na\r\n(b\r\n",
+        ">2\r\n#a\r\n!1\r\nb\r\n",
+        "|1\r\n+name\r\n_\r\n*2\r\n+a\r\n+b\r\n",
+        "*2\r\n+a\r\n>1\r\n+push\r\n+b\r\n"
+      })
+  void findsTheEndOfEachResp3Type(String text) throws IOException {
+    List<Reply> replies = stream(text + "+OK\r\n").read(2, 9);
+    assertThat(replies.getFirst().elements()).map(Reply::text).containsExactly("a", "b");
+    assertThat(replies.getLast().text()).isEqualTo("OK");
+  }
+
+  @Test
+  void rejectsNestingThatCouldOverflowTheStack() {
+    assertThatThrownBy(() -> stream("*1\r\n".repeat(100_000)).read(1, 2))
+        .isInstanceOf(StreamCorruptedException.class);
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.trimaran.testcluster.engine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.base.resp.RespParser;
 import dev.trimaran.base.resp.RespStream;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
@@ -9,10 +10,9 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
-import java.net.ProtocolException;
 import java.net.Socket;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -47,74 +47,81 @@ record Resp(byte[] bytes, List<String> words, List<byte[]> values) {
   /** Reads a message or an inline command. Returns null at the end of the stream. */
   static @Nullable Resp read(BufferedInputStream in) throws IOException {
     in.mark(1);
-    if (in.read() < 0) {
+    int first = in.read();
+    if (first < 0) {
       return null;
     }
     in.reset();
-    var bytes = new ByteArrayOutputStream();
-    List<byte[]> values = new ArrayList<>();
-    for (long missing = 1; missing > 0; missing--) {
-      String line = line(in, bytes);
-      switch (line.isEmpty() ? ' ' : line.charAt(0)) {
-        case '*', '~', '>' -> missing += length(line);
-        case '%' -> missing += 2L * length(line);
-        case '|' -> missing += 2L * length(line) + 1;
-        case '$', '=', '!' ->
-            values.add(line.equals("$-1") ? new byte[0] : bulk(in, length(line), bytes));
-        case '+', '-', ':', '_', ',', '#', '(' -> values.add(line.substring(1).getBytes(UTF_8));
-        default ->
-            Stream.of(line.split("\\s+"))
-                .filter(word -> !word.isEmpty())
-                .forEach(word -> values.add(word.getBytes(UTF_8)));
-      }
-    }
+    var parser = new CopyingParser(in);
+    List<byte[]> values = parser.read(first).toList();
     List<String> words =
         values.stream()
             .map(value -> new String(value, 0, Math.min(value.length, MAX_WORD_BYTES), UTF_8))
             .toList();
-    return new Resp(bytes.toByteArray(), words, values);
+    return new Resp(parser.copy.toByteArray(), words, values);
   }
 
   /** Encodes this command under another name. */
   byte[] renamed(String name) {
-    var out = new ByteArrayOutputStream();
-    out.writeBytes(("*" + values.size() + "\r\n$" + name.length() + "\r\n" + name).getBytes(UTF_8));
-    for (byte[] value : values.subList(1, values.size())) {
-      out.writeBytes(("\r\n$" + value.length + "\r\n").getBytes(UTF_8));
-      out.writeBytes(value);
-    }
-    out.writeBytes("\r\n".getBytes(UTF_8));
-    return out.toByteArray();
+    return RespStream.encode(
+        Stream.<Object>concat(Stream.of(name), values.stream().skip(1)).toList());
   }
 
-  private static String line(InputStream in, ByteArrayOutputStream copy) throws IOException {
-    var line = new ByteArrayOutputStream();
-    int next;
-    do {
-      next = in.read();
+  /** Keeps the bytes of a message, so that a relay can forward it unchanged. */
+  private static final class CopyingParser extends RespParser {
+    private final ByteArrayOutputStream copy = new ByteArrayOutputStream();
+    private final InputStream in;
+
+    CopyingParser(InputStream in) {
+      this.in = in;
+    }
+
+    Stream<byte[]> read(int firstByte) throws IOException {
+      if (TYPES.indexOf(firstByte) >= 0) {
+        return flatten(Objects.requireNonNull(parse()));
+      }
+      return Stream.of(new String(line(), UTF_8).split("\\s+"))
+          .filter(word -> !word.isEmpty())
+          .map(word -> word.getBytes(UTF_8));
+    }
+
+    private static Stream<byte[]> flatten(Object value) {
+      return switch (value) {
+        case List<?> elements -> elements.stream().flatMap(CopyingParser::flatten);
+        case Push(List<?> elements) -> flatten(elements);
+        case byte[] text -> Stream.of(text);
+        case Failure(String text) -> Stream.of(text.getBytes(UTF_8));
+        case Long number -> Stream.of(number.toString().getBytes(UTF_8));
+        default -> Stream.of(new byte[0]);
+      };
+    }
+
+    @Override
+    protected int next() throws IOException {
+      int next = in.read();
       if (next < 0) {
         throw new EOFException("the connection was closed within a message");
       }
-      line.write(next);
-    } while (next != '\n');
-    line.writeTo(copy);
-    return line.toString(UTF_8).stripTrailing();
-  }
-
-  private static int length(String line) throws ProtocolException {
-    try {
-      return Math.max(0, Integer.parseInt(line.substring(1)));
-    } catch (NumberFormatException e) {
-      throw new ProtocolException("invalid length: " + line);
+      copy.write(next);
+      return next;
     }
-  }
 
-  private static byte[] bulk(InputStream in, int length, ByteArrayOutputStream copy)
-      throws IOException {
-    byte[] value = in.readNBytes(length);
-    copy.write(value);
-    line(in, copy);
-    return value;
+    @Override
+    protected byte[] line() throws IOException {
+      var line = new ByteArrayOutputStream();
+      for (int next = next(); next != '\n'; next = next()) {
+        line.write(next);
+      }
+      return line.toString(UTF_8).stripTrailing().getBytes(UTF_8);
+    }
+
+    @Override
+    protected byte[] string(int size) throws IOException {
+      byte[] value = in.readNBytes(size);
+      copy.write(value);
+      line();
+      return value;
+    }
   }
 
   /** Sends one command directly to a server, so that no fault applies, and returns the reply. */
