@@ -2,8 +2,8 @@ package dev.trimaran.server.cache;
 
 import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.cache.cluster.failover.Departures;
+import dev.trimaran.cache.cluster.table.NodeEntry;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
-import dev.trimaran.cache.cluster.table.RingNode;
 import dev.trimaran.cache.cluster.table.RingRules;
 import dev.trimaran.cache.cluster.table.TableCodec;
 import dev.trimaran.cache.cluster.table.TableCommand;
@@ -111,9 +111,9 @@ final class RaftTable implements TableGroup, AutoCloseable {
   CompletableFuture<Void> declareLost(String name) {
     return raft.readIndex()
         .thenCompose(unused -> {
-          RingNode node = table.nodes().get(name);
+          NodeEntry node = table.nodes().get(name);
           return commit(
-              node == null ? null : new TableCommand.SetState(node.member(), RingNode.State.LOST));
+              node == null ? null : new TableCommand.SetState(node.member(), NodeEntry.State.LOST));
         });
   }
 

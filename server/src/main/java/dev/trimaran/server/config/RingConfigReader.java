@@ -3,9 +3,9 @@ package dev.trimaran.server.config;
 import dev.trimaran.admin.format.CacheShape;
 import dev.trimaran.base.hosting.Hosting;
 import dev.trimaran.cache.cluster.NodeSettings;
+import dev.trimaran.cache.cluster.table.ClusterShape;
 import dev.trimaran.cache.cluster.table.NodeFacts;
 import dev.trimaran.cache.cluster.table.RingRules;
-import dev.trimaran.cache.cluster.table.RingShape;
 import dev.trimaran.cache.core.model.Slots;
 import dev.trimaran.cache.core.protocol.session.Consistency;
 import java.io.IOException;
@@ -84,7 +84,7 @@ final class RingConfigReader {
                     (int) parser.number(Setting.CACHE_WEIGHT, 1, NodeFacts.MAX_WEIGHT),
                     !voters.isEmpty(),
                     NodeFacts.RELEASE),
-                new RingShape(new Slots(shards), copies, Math.max(1, voters.size())),
+                new ClusterShape(new Slots(shards), copies, Math.max(1, voters.size())),
                 addresses.seeds().stream().map(HostPort::toString).toList(),
                 rules(),
                 new Consistency(
@@ -100,7 +100,7 @@ final class RingConfigReader {
 
   /** In a restored data directory, the default is the factor of the backup. */
   private int replicationFactor(Path dataDir) {
-    int configured = (int) parser.number(Setting.CACHE_COPIES, 1, RingShape.MAX_COPIES);
+    int configured = (int) parser.number(Setting.CACHE_COPIES, 1, ClusterShape.MAX_COPIES);
     try {
       return settings.isGiven(Setting.CACHE_COPIES)
           ? configured
@@ -130,7 +130,7 @@ final class RingConfigReader {
   }
 
   private RingRules rules() {
-    int min = (int) parser.number(Setting.CACHE_MIN_COPIES, 1, RingShape.MAX_COPIES);
+    int min = (int) parser.number(Setting.CACHE_MIN_COPIES, 1, ClusterShape.MAX_COPIES);
     Duration timeout = parser.duration(Setting.CACHE_FAILURE_TIMEOUT);
     if (timeout.compareTo(MIN_TIMEOUT) < 0 || timeout.compareTo(MAX_TIMEOUT) > 0) {
       throw settings.invalid(Setting.CACHE_FAILURE_TIMEOUT, "it must be between 200ms and 1m");

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.NodeId;
 import dev.trimaran.cache.cluster.table.Member;
+import dev.trimaran.cache.cluster.table.NodeEntry;
 import dev.trimaran.cache.cluster.table.NodeFacts;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
-import dev.trimaran.cache.cluster.table.RingNode;
 import dev.trimaran.cache.cluster.table.TableCommand;
 import dev.trimaran.raft.node.model.ClusterMember;
 import dev.trimaran.raft.node.model.ClusterMember.State;
@@ -54,7 +54,7 @@ final class RingMembershipTest {
   @Test
   void theNameLeavesTheTableOnlyWhileTheOldMemberIsLeaving() {
     assertThat(RingMembership.next(list(State.LEAVING, "b"), BOTH))
-        .isEqualTo(new TableCommand.SetState(new Member("b", 2), RingNode.State.LEAVING));
+        .isEqualTo(new TableCommand.SetState(new Member("b", 2), NodeEntry.State.LEAVING));
     assertThat(RingMembership.next(list(State.REMOVED, "b"), BOTH)).isNull();
   }
 }

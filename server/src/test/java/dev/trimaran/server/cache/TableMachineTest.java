@@ -3,9 +3,9 @@ package dev.trimaran.server.cache;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.cache.cluster.table.ClusterShape;
 import dev.trimaran.cache.cluster.table.NodeFacts;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
-import dev.trimaran.cache.cluster.table.RingShape;
 import dev.trimaran.cache.cluster.table.TableCodec;
 import dev.trimaran.cache.cluster.table.TableCommand;
 import dev.trimaran.cache.core.model.Slots;
@@ -24,7 +24,7 @@ class TableMachineTest {
   private static byte[] join(String name) {
     NodeFacts facts = new NodeFacts(name, "a:1", "a:2", "a:3", "", 1, true, NodeFacts.RELEASE);
     return TableCodec.encode(
-        new TableCommand.Join(facts, 7, 0, new RingShape(new Slots(256), 2, 3)));
+        new TableCommand.Join(facts, 7, 0, new ClusterShape(new Slots(256), 2, 3)));
   }
 
   @Test

@@ -38,9 +38,9 @@ public final class ClusterCommands {
   private static final CommandException NOT_FORMED =
       new CommandException("CLUSTERDOWN The cluster has not formed yet");
 
-  private final Supplier<@Nullable RingView> ring;
+  private final Supplier<@Nullable ClusterView> ring;
 
-  private ClusterCommands(Supplier<@Nullable RingView> ring) {
+  private ClusterCommands(Supplier<@Nullable ClusterView> ring) {
     this.ring = ring;
   }
 
@@ -49,7 +49,7 @@ public final class ClusterCommands {
    *
    * @param ring returns null on a standalone node
    */
-  public static void register(CommandTable table, Supplier<@Nullable RingView> ring) {
+  public static void register(CommandTable table, Supplier<@Nullable ClusterView> ring) {
     table.add(new ClusterCommands(ring).container());
     table.add(new RingCommands(ring).container());
   }
@@ -110,14 +110,18 @@ public final class ClusterCommands {
   }
 
   private CommandSpec spec(
-      String name, int arity, String summary, String syntax, BiConsumer<Call, RingView> handler) {
+      String name,
+      int arity,
+      String summary,
+      String syntax,
+      BiConsumer<Call, ClusterView> handler) {
     return CommandSpec.named("cluster|" + name)
         .arity(arity)
         .flags(Flag.LOADING, Flag.STALE)
         .group(Group.CLUSTER, "3.0.0")
         .docs(summary, syntax)
         .build(call -> {
-          RingView view = ring.get();
+          ClusterView view = ring.get();
           if (view == null || call.session().port() != Session.Port.CLUSTER) {
             throw DISABLED;
           }
@@ -125,16 +129,16 @@ public final class ClusterCommands {
         });
   }
 
-  private static void unsupported(Call call, RingView view) {
+  private static void unsupported(Call call, ClusterView view) {
     throw USE_RING;
   }
 
-  private static void myId(Call call, RingView view) {
+  private static void myId(Call call, ClusterView view) {
     call.reply().bulk(Endpoint.idOf(view.facts()));
   }
 
   /** A shard has no identity apart from its master, so it has the master's id. */
-  private static void myShardId(Call call, RingView view) {
+  private static void myShardId(Call call, ClusterView view) {
     String self = Endpoint.idOf(view.facts());
     call.reply()
         .bulk(
@@ -145,7 +149,7 @@ public final class ClusterCommands {
                 .orElse(self));
   }
 
-  private static ClusterTopology topology(RingView view) {
+  private static ClusterTopology topology(ClusterView view) {
     if (view.table().nodes().isEmpty()) {
       throw NOT_FORMED;
     }
@@ -153,7 +157,7 @@ public final class ClusterCommands {
         view.table(), view.facts().name(), node -> view.health(node) == Gossip.Health.ALIVE);
   }
 
-  private static void slots(Call call, RingView view) {
+  private static void slots(Call call, ClusterView view) {
     ClusterTopology topology = topology(view);
     Reply reply = call.reply();
     reply.array(topology.ranges().size());
@@ -172,7 +176,7 @@ public final class ClusterCommands {
     }
   }
 
-  private static void shards(Call call, RingView view) {
+  private static void shards(Call call, ClusterView view) {
     List<RedisShard> shards = topology(view).redisShards();
     Reply reply = call.reply();
     reply.array(shards.size());
@@ -202,7 +206,7 @@ public final class ClusterCommands {
     List.of("health", "online").forEach(reply::bulk);
   }
 
-  private static void nodes(Call call, RingView view) {
+  private static void nodes(Call call, ClusterView view) {
     StringBuilder lines = new StringBuilder();
     for (RedisShard shard : topology(view).redisShards()) {
       shard.nodes().forEach(node -> lines.append(nodeLine(call, view, shard, node)).append('\n'));
@@ -210,7 +214,7 @@ public final class ClusterCommands {
     call.reply().verbatim(lines.toString());
   }
 
-  private static void replicas(Call call, RingView view) {
+  private static void replicas(Call call, ClusterView view) {
     String id = call.arguments().text(2);
     for (RedisShard shard : topology(view).redisShards()) {
       if (shard.master().id().equals(id)) {
@@ -226,7 +230,7 @@ public final class ClusterCommands {
   }
 
   /** Formats a node as in {@code CLUSTER NODES}. A replica shows the epoch of its master. */
-  private static String nodeLine(Call call, RingView view, RedisShard shard, Endpoint node) {
+  private static String nodeLine(Call call, ClusterView view, RedisShard shard, Endpoint node) {
     boolean isMaster = node.equals(shard.master());
     StringBuilder line =
         new StringBuilder(
@@ -254,7 +258,7 @@ public final class ClusterCommands {
    * Reports {@code cluster_state:fail} only if no slot at all is available, because clients reject
    * every request in that state.
    */
-  private static void info(Call call, RingView view) {
+  private static void info(Call call, ClusterView view) {
     int failed = view.unavailable().size() * view.table().shape().slots().width();
     List<RedisShard> shards =
         view.table().nodes().isEmpty() ? List.of() : topology(view).redisShards();
@@ -278,18 +282,18 @@ public final class ClusterCommands {
                 view.self().run()));
   }
 
-  private static void keySlot(Call call, RingView view) {
+  private static void keySlot(Call call, ClusterView view) {
     Arguments arguments = call.arguments();
     call.reply().integer(Slots.of(arguments.array(), arguments.offset(2), arguments.length(2)));
   }
 
-  private static void countKeysInSlot(Call call, RingView view) {
+  private static void countKeysInSlot(Call call, ClusterView view) {
     long[] count = {0};
     visitSlot(call, view, unused -> count[0]++);
     call.reply().integer(count[0]);
   }
 
-  private static void getKeysInSlot(Call call, RingView view) {
+  private static void getKeysInSlot(Call call, ClusterView view) {
     long limit = call.integer(3);
     if (limit < 0) {
       throw new CommandException("ERR Invalid slot or number of keys");
@@ -309,7 +313,7 @@ public final class ClusterCommands {
   }
 
   /** Visits the keys of the slot in argument 2, if this node is its primary. */
-  private static void visitSlot(Call call, RingView view, Consumer<View> visitor) {
+  private static void visitSlot(Call call, ClusterView view, Consumer<View> visitor) {
     long slot = call.integer(2);
     if (slot < 0 || slot >= Slots.COUNT) {
       throw INVALID_SLOT;

@@ -69,7 +69,7 @@ public final class ClusterNode {
   private final WaitReports waits;
   private final NodeLifecycle lifecycle;
   private final Randomness randomness;
-  private final RingView view;
+  private final ClusterView view;
   private @Nullable Gossip gossip;
   private long factsMs;
   private long fullTickMs;
@@ -113,7 +113,7 @@ public final class ClusterNode {
                 effects));
     controller = new Controller(peers, lifecycle::propose, this::isDead, effects);
     waits = new WaitReports(peers, effects);
-    view = new RingView(this, peers, store, waits);
+    view = new ClusterView(this, peers, store, waits);
     peers.listen(receiver, router, this::received);
     // Until the table has given this start its number, ids begin with a random one that it never
     // gives.
@@ -164,7 +164,7 @@ public final class ClusterNode {
     return router;
   }
 
-  public RingView view() {
+  public ClusterView view() {
     return view;
   }
 

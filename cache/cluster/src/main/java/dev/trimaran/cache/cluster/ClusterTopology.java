@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.codec.Digests;
+import dev.trimaran.cache.cluster.table.NodeEntry;
 import dev.trimaran.cache.cluster.table.NodeFacts;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
-import dev.trimaran.cache.cluster.table.RingNode;
 import dev.trimaran.cache.core.model.Slots;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -63,7 +63,7 @@ record ClusterTopology(List<SlotRange> ranges, List<RedisShard> redisShards) {
    */
   record Endpoint(String id, String host, int port, String busPort, int configEpoch) {
 
-    static Endpoint of(RingNode node) {
+    static Endpoint of(NodeEntry node) {
       NodeFacts facts = node.facts();
       String address = facts.cluster();
       String host =
@@ -88,7 +88,7 @@ record ClusterTopology(List<SlotRange> ranges, List<RedisShard> redisShards) {
    * @param self the name of the node that answers
    * @param isReachable whether another node appears to be running
    */
-  static ClusterTopology of(OwnershipTable table, String self, Predicate<RingNode> isReachable) {
+  static ClusterTopology of(OwnershipTable table, String self, Predicate<NodeEntry> isReachable) {
     Map<String, Endpoint> endpoints = new LinkedHashMap<>();
     table.nodes().forEach((name, node) -> endpoints.put(name, Endpoint.of(node)));
     List<SlotRange> ranges = ranges(table, endpoints);
@@ -99,7 +99,7 @@ record ClusterTopology(List<SlotRange> ranges, List<RedisShard> redisShards) {
         table.nodes().values().stream()
             .filter(node ->
                 node.name().equals(self)
-                    || (node.state() == RingNode.State.ACTIVE && isReachable.test(node)))
+                    || (node.state() == NodeEntry.State.ACTIVE && isReachable.test(node)))
             .map(node -> endpoints.get(node.name()))
             .filter(node -> !byMaster.containsKey(node))
             .toList();

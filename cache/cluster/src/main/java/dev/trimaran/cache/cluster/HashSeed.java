@@ -1,8 +1,8 @@
 package dev.trimaran.cache.cluster;
 
 import dev.trimaran.cache.cluster.link.Peers;
+import dev.trimaran.cache.cluster.table.NodeEntry;
 import dev.trimaran.cache.cluster.table.NodeFacts;
-import dev.trimaran.cache.cluster.table.RingNode;
 import dev.trimaran.cache.core.store.ShardStore;
 
 /**
@@ -55,7 +55,7 @@ final class HashSeed {
    * because it iterates in the order of the hashes.
    */
   boolean apply() {
-    RingNode self = peers.table().running(peers.self());
+    NodeEntry self = peers.table().running(peers.self());
     if (self == null || !self.facts().hasPrivateSeed() || store.hasPrivateSeed()) {
       return true;
     }

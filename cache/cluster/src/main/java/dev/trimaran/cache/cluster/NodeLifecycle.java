@@ -10,9 +10,9 @@ import dev.trimaran.cache.cluster.model.Effect;
 import dev.trimaran.cache.cluster.model.Effects;
 import dev.trimaran.cache.cluster.model.Message;
 import dev.trimaran.cache.cluster.table.Member;
+import dev.trimaran.cache.cluster.table.NodeEntry;
 import dev.trimaran.cache.cluster.table.NodeFacts;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
-import dev.trimaran.cache.cluster.table.RingNode;
 import dev.trimaran.cache.cluster.table.TableCodec;
 import dev.trimaran.cache.cluster.table.TableCommand;
 import java.util.List;
@@ -84,10 +84,10 @@ final class NodeLifecycle {
       effects.add(new Effect.Propose(bytes));
       return;
     }
-    List<RingNode> voters =
+    List<NodeEntry> voters =
         peers.table().nodes().values().stream().filter(node -> node.facts().voter()).toList();
     for (int tries = 0; tries < voters.size(); tries++) {
-      RingNode voter = voters.get(Math.floorMod(nextVoter++, voters.size()));
+      NodeEntry voter = voters.get(Math.floorMod(nextVoter++, voters.size()));
       Peer peer = peers.of(voter.member());
       if (peer == null || !peer.isLost()) {
         peers.send(voter.facts().bus(), new Message.Proposal(bytes));
@@ -98,7 +98,7 @@ final class NodeLifecycle {
 
   /** Asks the other voters to propose a command. Their disks may be full too, so all are asked. */
   void relay(byte[] command) {
-    for (RingNode node : peers.table().nodes().values()) {
+    for (NodeEntry node : peers.table().nodes().values()) {
       if (node.facts().voter() && !node.name().equals(settings.facts().name())) {
         peers.send(node.facts().bus(), new Message.Proposal(command));
       }
@@ -110,14 +110,14 @@ final class NodeLifecycle {
    * joined yet. Ends the membership if the table has dropped this incarnation.
    */
   Member find(OwnershipTable table) {
-    RingNode node = table.nodes().get(settings.facts().name());
+    NodeEntry node = table.nodes().get(settings.facts().name());
     if (!peers.hasJoined()) {
       return node != null && node.nonce() == nonce ? node.member() : Member.NOBODY;
     }
     if (node == null) {
       // An unresponsive node can be removed without ever seeing itself in the state LEAVING.
       end(new Effect.Removed());
-    } else if (node.state() == RingNode.State.LOST) {
+    } else if (node.state() == NodeEntry.State.LOST) {
       reject(
           "this node was declared lost by `ring remove --lost`; restart it to rejoin the cluster");
     } else if (node.run() != peers.self().run()) {
@@ -201,9 +201,9 @@ final class NodeLifecycle {
     if (state == State.ADMITTED && comparedFactor != peers.table().shape().copies()) {
       compareFactor();
     }
-    RingNode self = peers.table().running(peers.self());
-    if (stoppingSinceMs.isPresent() && self != null && self.state() == RingNode.State.ACTIVE) {
-      propose(new TableCommand.SetState(peers.self(), RingNode.State.STOPPING));
+    NodeEntry self = peers.table().running(peers.self());
+    if (stoppingSinceMs.isPresent() && self != null && self.state() == NodeEntry.State.ACTIVE) {
+      propose(new TableCommand.SetState(peers.self(), NodeEntry.State.STOPPING));
     }
     check();
   }
@@ -281,7 +281,7 @@ final class NodeLifecycle {
   /** Returns whether a stopping node has handed over everything, or waiting would not help. */
   boolean hasLeft() {
     OwnershipTable table = peers.table();
-    RingNode self = table.running(peers.self());
+    NodeEntry self = table.running(peers.self());
     if (stoppingSinceMs.isEmpty() || state == State.ENDED || self == null) {
       return stoppingSinceMs.isPresent();
     }
@@ -289,9 +289,9 @@ final class NodeLifecycle {
         peers.all().stream()
             .filter(peer -> !peer.isSelf() && !peer.isLost() && peer.disk() != DiskState.FULL)
             .anyMatch(peer ->
-                requireNonNull(table.running(peer.member())).state() == RingNode.State.ACTIVE);
+                requireNonNull(table.running(peer.member())).state() == NodeEntry.State.ACTIVE);
     long timeouts = (peers.now() - stoppingSinceMs.getAsLong()) / settings.rules().timeoutMs();
-    boolean isAnnounced = self.state() != RingNode.State.ACTIVE;
+    boolean isAnnounced = self.state() != NodeEntry.State.ACTIVE;
     return !hasSuccessor
         || (isAnnounced && !table.isInAnySet(peers.self()))
         || timeouts >= (isAnnounced ? HANDOVER_TIMEOUTS : ANNOUNCE_STOP_TIMEOUTS);

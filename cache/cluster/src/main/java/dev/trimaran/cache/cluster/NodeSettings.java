@@ -1,8 +1,8 @@
 package dev.trimaran.cache.cluster;
 
+import dev.trimaran.cache.cluster.table.ClusterShape;
 import dev.trimaran.cache.cluster.table.NodeFacts;
 import dev.trimaran.cache.cluster.table.RingRules;
-import dev.trimaran.cache.cluster.table.RingShape;
 import dev.trimaran.cache.core.protocol.session.Consistency;
 import java.util.List;
 
@@ -19,7 +19,7 @@ import java.util.List;
  */
 public record NodeSettings(
     NodeFacts facts,
-    RingShape shape,
+    ClusterShape shape,
     List<String> seeds,
     RingRules rules,
     Consistency defaultConsistency,
@@ -30,7 +30,7 @@ public record NodeSettings(
   /** Creates settings that do not allow a partial restore. */
   public NodeSettings(
       NodeFacts facts,
-      RingShape shape,
+      ClusterShape shape,
       List<String> seeds,
       RingRules rules,
       Consistency defaultConsistency,
@@ -40,7 +40,7 @@ public record NodeSettings(
 
   /** Returns these settings with another number of nodes that a forming cluster waits for. */
   public NodeSettings withFounders(int founders) {
-    RingShape next = new RingShape(shape.slots(), shape.copies(), founders);
+    ClusterShape next = new ClusterShape(shape.slots(), shape.copies(), founders);
     return new NodeSettings(
         facts,
         next,

@@ -1,10 +1,10 @@
 package dev.trimaran.cache.cluster;
 
 import dev.trimaran.cache.cluster.gossip.Gossip;
-import dev.trimaran.cache.cluster.table.Allocator;
+import dev.trimaran.cache.cluster.ring.HashRing;
 import dev.trimaran.cache.cluster.table.FailoverRecords;
+import dev.trimaran.cache.cluster.table.NodeEntry;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
-import dev.trimaran.cache.cluster.table.RingNode;
 import dev.trimaran.cache.cluster.table.Row;
 import dev.trimaran.cache.cluster.table.TableCommand;
 import dev.trimaran.cache.core.model.CommandException;
@@ -35,12 +35,12 @@ final class ReplicationFactor {
   /** Equal heaps yield slightly different limits. */
   private static final double SAME_LIMIT = 0.98;
 
-  private final RingView view;
+  private final ClusterView view;
   private final OwnershipTable table;
   private final int factor;
   private final Map<Integer, Long> measuredBytes;
 
-  ReplicationFactor(RingView view, int factor, Map<Integer, Long> measuredBytes) {
+  ReplicationFactor(ClusterView view, int factor, Map<Integer, Long> measuredBytes) {
     this.measuredBytes = measuredBytes;
     this.view = view;
     this.factor = factor;
@@ -53,7 +53,7 @@ final class ReplicationFactor {
       throw new CommandException("TRYAGAIN the cluster is still waiting for its first nodes");
     }
     table.nodes().values().stream()
-        .filter(node -> node.state() != RingNode.State.LOST)
+        .filter(node -> node.state() != NodeEntry.State.LOST)
         .forEach(this::requireMinimum);
     if (factor > view.sharing().size()) { // Rule 3
       throw new CommandException(
@@ -61,14 +61,14 @@ final class ReplicationFactor {
                   + " add nodes first")
               .formatted(factor, factor, view.sharing().size()));
     }
-    List<List<String>> plan = Allocator.plan(table.plan().value(), view.sharing(), factor);
+    List<List<String>> plan = HashRing.plan(table.plan().value(), view.sharing(), factor);
     table.nodes().values().forEach(node -> requireMemory(node, plan));
     return new TableCommand.SetReplicationFactor(
         factor, table.lastRun(), new TableCommand.SetPlan(table.plan().number(), plan));
   }
 
   /** Rules 1 and 2. */
-  private void requireMinimum(RingNode node) {
+  private void requireMinimum(NodeEntry node) {
     int minimum = FailoverRecords.minCopies(table, node.member());
     if (minimum == 0) {
       throw new CommandException(
@@ -86,12 +86,12 @@ final class ReplicationFactor {
   }
 
   /** Rule 4. */
-  private void requireMemory(RingNode node, List<List<String>> plan) {
+  private void requireMemory(NodeEntry node, List<List<String>> plan) {
     long planned = RingCommands.plannedReplicas(plan, node.name());
     if (planned <= RingCommands.plannedReplicas(table.plan().value(), node.name())) {
       return;
     }
-    RingView.NodeMetrics metrics = view.metrics(node);
+    ClusterView.NodeMetrics metrics = view.metrics(node);
     if (metrics.maxBytes() == 0 || view.health(node) != Gossip.Health.ALIVE) {
       throw new CommandException(
           "TRYAGAIN "
@@ -118,15 +118,15 @@ final class ReplicationFactor {
 
   /** If no replica of a shard was measured, the shards of its primary count as equally large. */
   private long shardBytes(int shard) {
-    RingNode primary = table.running(table.row(shard).primary());
+    NodeEntry primary = table.running(table.row(shard).primary());
     long average = primary == null ? 0 : view.metrics(primary).bytes() / view.inSyncShards(primary);
     return measuredBytes.getOrDefault(shard, average);
   }
 
   /** In an unsharded cluster, a node that is as large as the primary always has room. */
-  private boolean mirrorsPrimary(RingView.NodeMetrics metrics) {
+  private boolean mirrorsPrimary(ClusterView.NodeMetrics metrics) {
     Row row = table.row(0);
-    RingNode primary = table.running(row.primary());
+    NodeEntry primary = table.running(row.primary());
     long primaryBytes = primary == null ? 0 : view.metrics(primary).maxBytes();
     return table.rows().size() == 1
         && primaryBytes > 0

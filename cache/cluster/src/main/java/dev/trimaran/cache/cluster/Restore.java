@@ -8,8 +8,8 @@ import dev.trimaran.cache.cluster.replication.BackupManifest;
 import dev.trimaran.cache.cluster.replication.ReplicaLoader;
 import dev.trimaran.cache.cluster.routing.TableEdits;
 import dev.trimaran.cache.cluster.table.ClusterBug;
+import dev.trimaran.cache.cluster.table.NodeEntry;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
-import dev.trimaran.cache.cluster.table.RingNode;
 import dev.trimaran.cache.cluster.table.TableCommand;
 import dev.trimaran.cache.core.engine.RoutedEngine;
 import java.util.List;
@@ -192,7 +192,7 @@ final class Restore {
     List<String> loading =
         table.nodes().values().stream()
             .filter(node -> node.facts().release() >= REPORTING_RELEASE && node.hasShare())
-            .map(RingNode::name)
+            .map(NodeEntry::name)
             .filter(name -> !current.reports().containsKey(name))
             .toList();
     if (!loading.isEmpty()) { // Rule 1.

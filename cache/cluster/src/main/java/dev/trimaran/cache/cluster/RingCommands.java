@@ -3,14 +3,14 @@ package dev.trimaran.cache.cluster;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimaran.cache.cluster.gossip.Gossip;
-import dev.trimaran.cache.cluster.table.Allocator;
+import dev.trimaran.cache.cluster.ring.HashRing;
+import dev.trimaran.cache.cluster.table.ClusterShape;
 import dev.trimaran.cache.cluster.table.FailoverRecords;
 import dev.trimaran.cache.cluster.table.Member;
 import dev.trimaran.cache.cluster.table.NodeCount;
+import dev.trimaran.cache.cluster.table.NodeEntry;
 import dev.trimaran.cache.cluster.table.NodeFacts;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
-import dev.trimaran.cache.cluster.table.RingNode;
-import dev.trimaran.cache.cluster.table.RingShape;
 import dev.trimaran.cache.cluster.table.Row;
 import dev.trimaran.cache.cluster.table.TableCommand;
 import dev.trimaran.cache.core.commands.spec.Call;
@@ -42,9 +42,9 @@ final class RingCommands {
   private static final CommandException NOT_JOINED =
       new CommandException("CLUSTERDOWN This node has not joined its cluster yet");
 
-  private final Supplier<@Nullable RingView> ring;
+  private final Supplier<@Nullable ClusterView> ring;
 
-  RingCommands(Supplier<@Nullable RingView> ring) {
+  RingCommands(Supplier<@Nullable ClusterView> ring) {
     this.ring = ring;
   }
 
@@ -95,8 +95,8 @@ final class RingCommands {
         .group(Group.CLUSTER, "7.0.0");
   }
 
-  private RingView view() {
-    RingView view = ring.get();
+  private ClusterView view() {
+    ClusterView view = ring.get();
     if (view == null || view.self().run() == 0) {
       throw view == null ? STANDALONE : NOT_JOINED;
     }
@@ -127,7 +127,7 @@ final class RingCommands {
     return row.inSync().stream().map(Member::node).toList();
   }
 
-  private static void show(Reply reply, RingView view) {
+  private static void show(Reply reply, ClusterView view) {
     OwnershipTable table = view.table();
     List<Object> rows = new ArrayList<>();
     for (int shard = 0; shard < table.rows().size(); shard++) {
@@ -157,10 +157,10 @@ final class RingCommands {
             "waiting", view.waits()));
   }
 
-  private static Object describe(RingView view, RingNode node) {
+  private static Object describe(ClusterView view, NodeEntry node) {
     NodeFacts facts = node.facts();
     List<Row> rows = view.table().rows();
-    RingView.NodeMetrics metrics = view.metrics(node);
+    ClusterView.NodeMetrics metrics = view.metrics(node);
     return map(
         "name",
         facts.name(),
@@ -206,7 +206,7 @@ final class RingCommands {
     return plan.stream().filter(nodeNames -> nodeNames.contains(node)).count();
   }
 
-  private static void lookUp(Call call, RingView view) {
+  private static void lookUp(Call call, ClusterView view) {
     Arguments all = call.arguments();
     int slot = Slots.of(all.array(), all.offset(2), all.length(2));
     int shard = view.table().shape().slots().shard(slot);
@@ -228,11 +228,11 @@ final class RingCommands {
             view.table().planned(shard)));
   }
 
-  private static void plan(Call call, RingView view) {
+  private static void plan(Call call, ClusterView view) {
     OwnershipTable table = view.table();
     List<List<String>> before = table.plan().value();
     Proposal proposal = proposal(call, view);
-    List<List<String>> after = Allocator.plan(before, proposal.nodes(), proposal.factor());
+    List<List<String>> after = HashRing.plan(before, proposal.nodes(), proposal.factor());
     long moved = 0;
     for (int shard = 0; shard < after.size(); shard++) {
       List<String> nodeNames = names(table.row(shard));
@@ -270,7 +270,7 @@ final class RingCommands {
   /** The nodes that would store data after a change, and the replication factor. */
   private record Proposal(List<NodeFacts> nodes, int factor) {}
 
-  private static Proposal proposal(Call call, RingView view) {
+  private static Proposal proposal(Call call, ClusterView view) {
     int factor = view.table().shape().copies();
     List<NodeFacts> nodes = new ArrayList<>(view.sharing());
     boolean hasAdded = false;
@@ -300,14 +300,14 @@ final class RingCommands {
   }
 
   private static int factor(long value) {
-    if (value < 1 || value > RingShape.MAX_COPIES) {
+    if (value < 1 || value > ClusterShape.MAX_COPIES) {
       throw new CommandException(
-          "ERR the replication factor must be between 1 and " + RingShape.MAX_COPIES);
+          "ERR the replication factor must be between 1 and " + ClusterShape.MAX_COPIES);
     }
     return (int) value;
   }
 
-  private static void setFactor(Call call, RingView view) {
+  private static void setFactor(Call call, ClusterView view) {
     int factor = factor(call.integer(2));
     if (factor != view.table().shape().copies()) {
       boolean isRaise = factor > view.table().shape().copies();
@@ -327,8 +327,8 @@ final class RingCommands {
     return new NodeFacts(name, "", "", "", zone, (int) weight, false, NodeFacts.RELEASE);
   }
 
-  private static RingNode requireNode(RingView view, String name) {
-    RingNode node = view.table().nodes().get(name);
+  private static NodeEntry requireNode(ClusterView view, String name) {
+    NodeEntry node = view.table().nodes().get(name);
     if (node == null) {
       throw new CommandException(
           "ERR the ring has no node '"
@@ -339,17 +339,17 @@ final class RingCommands {
     return node;
   }
 
-  private static void add(Call call, RingView view) {
-    RingNode node = requireNode(view, call.arguments().text(2));
-    if (node.state() == RingNode.State.LOST) {
+  private static void add(Call call, ClusterView view) {
+    NodeEntry node = requireNode(view, call.arguments().text(2));
+    if (node.state() == NodeEntry.State.LOST) {
       throw new CommandException(
           "ERR " + node.name() + " was declared lost; it rejoins when its process is restarted");
     }
-    setState(call, view, node, node.hasShare() ? node.state() : RingNode.State.ACTIVE);
+    setState(call, view, node, node.hasShare() ? node.state() : NodeEntry.State.ACTIVE);
   }
 
-  private static void remove(Call call, RingView view) {
-    RingNode node = requireNode(view, call.arguments().text(2));
+  private static void remove(Call call, ClusterView view) {
+    NodeEntry node = requireNode(view, call.arguments().text(2));
     boolean isLost = call.count() == 4 && call.arguments().is(3, LOST);
     if (call.count() > 3 && !isLost) {
       throw CommandErrors.SYNTAX;
@@ -372,12 +372,12 @@ final class RingCommands {
         call,
         view,
         node,
-        isLost || node.state() == RingNode.State.LOST
-            ? RingNode.State.LOST
-            : RingNode.State.LEAVING);
+        isLost || node.state() == NodeEntry.State.LOST
+            ? NodeEntry.State.LOST
+            : NodeEntry.State.LEAVING);
   }
 
-  private static void setState(Call call, RingView view, RingNode node, RingNode.State state) {
+  private static void setState(Call call, ClusterView view, NodeEntry node, NodeEntry.State state) {
     view.edits()
         .await(
             new TableCommand.SetState(node.member(), state),

@@ -8,7 +8,8 @@
  * }</pre>
  *
  * <p>Start with {@link dev.trimaran.cache.cluster.ClusterNode}, which documents the order of work
- * in a batch.
+ * in a batch. The package {@link dev.trimaran.cache.cluster.ring} explains how consistent hashing
+ * assigns keys to nodes.
  *
  * <p>See {@code docs/internals/cache-cluster.md} for details.
  */

@@ -1,7 +1,7 @@
 package dev.trimaran.cache.cluster.failover;
 
+import dev.trimaran.cache.cluster.table.NodeEntry;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
-import dev.trimaran.cache.cluster.table.RingNode;
 import dev.trimaran.cache.cluster.table.TableCommand;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -25,12 +25,12 @@ public final class Departures {
    * @param staying the names of the members that may stay in the table
    */
   public static @Nullable TableCommand next(OwnershipTable table, Set<String> staying) {
-    for (RingNode node : table.nodes().values()) {
+    for (NodeEntry node : table.nodes().values()) {
       if (!node.facts().voter() || staying.contains(node.name())) {
         continue;
       }
       if (node.hasShare() && !isLastWithShare(table, node)) {
-        return new TableCommand.SetState(node.member(), RingNode.State.LEAVING);
+        return new TableCommand.SetState(node.member(), NodeEntry.State.LEAVING);
       }
       if (!node.hasShare() && remaining(table, node) == 0) {
         return new TableCommand.Forget(node.member());
@@ -43,7 +43,7 @@ public final class Departures {
    * Describes the event that a leaving member waits for. Returns null once it has left the table.
    */
   public static @Nullable String waitsFor(OwnershipTable table, String name) {
-    RingNode node = table.nodes().get(name);
+    NodeEntry node = table.nodes().get(name);
     if (node == null || !node.facts().voter()) {
       return null;
     }
@@ -52,13 +52,13 @@ public final class Departures {
         : "cache: " + remaining(table, node) + " shards to move";
   }
 
-  private static boolean isLastWithShare(OwnershipTable table, RingNode node) {
+  private static boolean isLastWithShare(OwnershipTable table, NodeEntry node) {
     return node.hasShare()
-        && table.nodes().values().stream().filter(RingNode::hasShare).count() == 1;
+        && table.nodes().values().stream().filter(NodeEntry::hasShare).count() == 1;
   }
 
   /** Counts the shards that are planned on the node, or that may still need its data. */
-  private static long remaining(OwnershipTable table, RingNode node) {
+  private static long remaining(OwnershipTable table, NodeEntry node) {
     return IntStream.range(0, table.rows().size())
         .filter(shard ->
             table.planned(shard).contains(node.name()) || node.isNeededBy(table.row(shard)))

@@ -1,8 +1,8 @@
 package dev.trimaran.cache.cluster.failover;
 
-import dev.trimaran.cache.cluster.table.NextPlan;
+import dev.trimaran.cache.cluster.ring.NextPlan;
+import dev.trimaran.cache.cluster.table.NodeEntry;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
-import dev.trimaran.cache.cluster.table.RingNode;
 import dev.trimaran.cache.cluster.table.TableCommand;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -28,11 +28,11 @@ final class Planner {
       return null;
     }
     List<List<String>> plan = nextPlan.of(table);
-    if (table.nodes().values().stream().anyMatch(RingNode::hasShare)
+    if (table.nodes().values().stream().anyMatch(NodeEntry::hasShare)
         && !plan.equals(table.plan().value())) {
       return new TableCommand.SetPlan(table.plan().number(), plan);
     }
-    for (RingNode node : table.nodes().values()) {
+    for (NodeEntry node : table.nodes().values()) {
       if (!node.hasShare()
           && !node.facts().voter()
           && table.rows().stream().noneMatch(node::isNeededBy)) {

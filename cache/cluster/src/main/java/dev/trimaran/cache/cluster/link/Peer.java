@@ -7,8 +7,8 @@ import dev.trimaran.cache.cluster.model.Message;
 import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.table.ClusterBug;
 import dev.trimaran.cache.cluster.table.Member;
+import dev.trimaran.cache.cluster.table.NodeEntry;
 import dev.trimaran.cache.cluster.table.NodeFacts;
-import dev.trimaran.cache.cluster.table.RingNode;
 
 /**
  * This node's view of one run of a node, which may be itself. A peer is <i>lost</i> from the moment
@@ -25,7 +25,7 @@ public final class Peer {
   private static final int DISK_REPORT_TIMEOUTS = 2;
 
   private final Peers peers;
-  private final RingNode node;
+  private final NodeEntry node;
   private final Link stream;
   private final Link clients;
   private boolean lost;
@@ -39,7 +39,7 @@ public final class Peer {
   private long roomBytes = Long.MAX_VALUE;
   private long trimmedMs;
 
-  Peer(Peers peers, RingNode node, Link.Listener streamListener, Link.Listener clientsListener) {
+  Peer(Peers peers, NodeEntry node, Link.Listener streamListener, Link.Listener clientsListener) {
     this.peers = peers;
     this.node = node;
     stream = new Link(this, FrameKind.STREAM, streamListener);
@@ -76,7 +76,7 @@ public final class Peer {
 
   /** Returns whether this node must make up for hash ranges that differ from the peer's. */
   public boolean hasPublicSeedUnlikeThisNode() {
-    RingNode self = peers.table().running(peers.self());
+    NodeEntry self = peers.table().running(peers.self());
     return !facts().hasPrivateSeed()
         && self != null
         && self.facts().hasPrivateSeed()
@@ -151,12 +151,12 @@ public final class Peer {
    * near.
    */
   boolean isHealthy() {
-    RingNode current = peers.table().running(member());
+    NodeEntry current = peers.table().running(member());
     return !lost
         && (answeredMs >= pingedMs || !isNeeded())
         && disk() == DiskState.WRITABLE
         && current != null
-        && current.state() == RingNode.State.ACTIVE;
+        && current.state() == NodeEntry.State.ACTIVE;
   }
 
   void pingEarly() {

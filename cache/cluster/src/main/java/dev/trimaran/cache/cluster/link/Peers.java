@@ -10,8 +10,8 @@ import dev.trimaran.cache.cluster.model.MessageCodec;
 import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.model.WireReader;
 import dev.trimaran.cache.cluster.table.Member;
+import dev.trimaran.cache.cluster.table.NodeEntry;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
-import dev.trimaran.cache.cluster.table.RingNode;
 import dev.trimaran.cache.cluster.table.RingRules;
 import dev.trimaran.cache.cluster.table.Row;
 import java.util.ArrayDeque;
@@ -222,7 +222,7 @@ public final class Peers {
     ended.forEach(peer -> byRun.remove(peer.run()));
     indexRows(); // The listeners of the ended peers must not find those peers.
     ended.forEach(Peer::end);
-    for (RingNode node : next.nodes().values()) {
+    for (NodeEntry node : next.nodes().values()) {
       if (hasJoined() && next.running(node.member()) != null) {
         byRun.computeIfAbsent(
             node.run(), unused -> new Peer(this, node, streamListener, clientsListener));

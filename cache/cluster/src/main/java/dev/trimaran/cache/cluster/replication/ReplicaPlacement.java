@@ -7,7 +7,7 @@ import dev.trimaran.cache.cluster.link.Peers;
 import dev.trimaran.cache.cluster.model.Message.Purpose;
 import dev.trimaran.cache.cluster.table.ClusterBug;
 import dev.trimaran.cache.cluster.table.Member;
-import dev.trimaran.cache.cluster.table.RingNode;
+import dev.trimaran.cache.cluster.table.NodeEntry;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -73,8 +73,8 @@ final class ReplicaPlacement {
 
   void tableChanged() {
     stoppingSinceMs.keySet().removeIf(member -> !isStopping(peers, member));
-    for (RingNode node : peers.table().nodes().values()) {
-      if (node.state() == RingNode.State.STOPPING) {
+    for (NodeEntry node : peers.table().nodes().values()) {
+      if (node.state() == NodeEntry.State.STOPPING) {
         stoppingSinceMs.putIfAbsent(node.member(), peers.now());
       }
     }
@@ -114,7 +114,7 @@ final class ReplicaPlacement {
     void place() {
       awaited.clear();
       for (String name : planned) {
-        RingNode node = peers.table().nodes().get(name);
+        NodeEntry node = peers.table().nodes().get(name);
         if (node != null && isExpectedBack(node.member())) {
           awaited.add(node.member());
         } else if (node != null) {
@@ -224,13 +224,13 @@ final class ReplicaPlacement {
 
   /** Returns whether a member is reachable and is neither stopping nor leaving. */
   static boolean isUp(Peers peers, Member member) {
-    RingNode node = peers.table().running(member);
+    NodeEntry node = peers.table().running(member);
     Peer peer = peers.of(member);
-    return node != null && node.state() == RingNode.State.ACTIVE && peer != null && !peer.isLost();
+    return node != null && node.state() == NodeEntry.State.ACTIVE && peer != null && !peer.isLost();
   }
 
   static boolean isStopping(Peers peers, Member member) {
-    RingNode node = peers.table().running(member);
-    return node != null && node.state() == RingNode.State.STOPPING;
+    NodeEntry node = peers.table().running(member);
+    return node != null && node.state() == NodeEntry.State.STOPPING;
   }
 }

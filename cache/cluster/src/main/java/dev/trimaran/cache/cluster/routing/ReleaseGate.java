@@ -1,8 +1,8 @@
 package dev.trimaran.cache.cluster.routing;
 
+import dev.trimaran.cache.cluster.table.NodeEntry;
 import dev.trimaran.cache.cluster.table.NodeFacts;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
-import dev.trimaran.cache.cluster.table.RingNode;
 import dev.trimaran.cache.core.commands.script.LibraryPayload;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandException;
@@ -37,8 +37,8 @@ final class ReleaseGate {
     }
   }
 
-  private static boolean lacksServerName(RingNode node) {
-    return node.state() != RingNode.State.LOST
+  private static boolean lacksServerName(NodeEntry node) {
+    return node.state() != NodeEntry.State.LOST
         && node.facts().release() < NodeFacts.RELEASE_WITH_SERVER_NAME;
   }
 

@@ -2,8 +2,8 @@ package dev.trimaran.cache.cluster.routing;
 
 import dev.trimaran.cache.cluster.link.Peer;
 import dev.trimaran.cache.cluster.link.Peers;
+import dev.trimaran.cache.cluster.table.NodeEntry;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
-import dev.trimaran.cache.cluster.table.RingNode;
 import dev.trimaran.cache.cluster.table.TableCommand;
 import dev.trimaran.cache.core.model.CommandException;
 import java.util.List;
@@ -47,7 +47,7 @@ public final class TableEdits {
    * @param command gets the reported bytes by shard, and may throw the error to reply with
    */
   public void awaitWithSizes(
-      Predicate<RingNode> isAsked,
+      Predicate<NodeEntry> isAsked,
       Function<Map<Integer, Long>, TableCommand> command,
       Predicate<OwnershipTable> isDone) {
     List<Peer> asked =

@@ -98,7 +98,7 @@ public final class FailoverRecords {
     Map<String, String> texts = new TreeMap<>();
     if (minCopies(table, member) != minCopies) {
       StringJoiner text = new StringJoiner(" ");
-      for (RingNode node : table.nodes().values()) {
+      for (NodeEntry node : table.nodes().values()) {
         int minimum = node.member().equals(member) ? minCopies : minCopies(table, node.member());
         text.add(node.run() + ":" + minimum);
       }
@@ -109,7 +109,7 @@ public final class FailoverRecords {
         texts.put(
             mark.key,
             table.nodes().values().stream()
-                .map(RingNode::member)
+                .map(NodeEntry::member)
                 .filter(each -> each.equals(member) ? marks.contains(mark) : mark.isOn(table, each))
                 .map(each -> Integer.toString(each.run()))
                 .collect(Collectors.joining(" ")));

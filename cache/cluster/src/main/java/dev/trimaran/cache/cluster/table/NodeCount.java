@@ -27,7 +27,7 @@ public record NodeCount(int nodes, int minimum, int factor) {
     List<NodeFacts> remaining =
         table.nodes().values().stream()
             .filter(node -> node.hasShare() && !leaving.contains(node.name()))
-            .map(RingNode::facts)
+            .map(NodeEntry::facts)
             .toList();
     return of(table, remaining, table.shape().copies());
   }

@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 public record OwnershipTable(
     long version,
     long id,
-    RingShape shape,
+    ClusterShape shape,
     int lastRun,
-    SortedMap<String, RingNode> nodes,
+    SortedMap<String, NodeEntry> nodes,
     List<Row> rows,
     Numbered<List<List<String>>> plan,
     Numbered<SortedMap<String, String>> definitions) {
@@ -32,9 +32,9 @@ public record OwnershipTable(
   public record Numbered<T>(long number, T value) {}
 
   /** The table before the first node has joined. */
-  public static final OwnershipTable EMPTY = first(0, 0, new RingShape(new Slots(1), 1, 1));
+  public static final OwnershipTable EMPTY = first(0, 0, new ClusterShape(new Slots(1), 1, 1));
 
-  private static OwnershipTable first(long version, long id, RingShape shape) {
+  private static OwnershipTable first(long version, long id, ClusterShape shape) {
     return new OwnershipTable(
         version,
         id,
@@ -56,9 +56,9 @@ public record OwnershipTable(
   }
 
   /** Returns a member's node, or null if the node has restarted or was declared lost. */
-  public @Nullable RingNode running(Member member) {
-    RingNode node = nodes.get(member.node());
-    return node != null && node.run() == member.run() && node.state() != RingNode.State.LOST
+  public @Nullable NodeEntry running(Member member) {
+    NodeEntry node = nodes.get(member.node());
+    return node != null && node.run() == member.run() && node.state() != NodeEntry.State.LOST
         ? node
         : null;
   }
@@ -74,8 +74,8 @@ public record OwnershipTable(
       case TableCommand.Join join ->
           (id == 0 ? first(version, join.nonce() | 1, join.shape()) : this).join(join);
       case TableCommand.SetRows set -> setRows(set.rows());
-      case TableCommand.SetState(Member member, RingNode.State state) -> {
-        RingNode node = nodes.get(member.node());
+      case TableCommand.SetState(Member member, NodeEntry.State state) -> {
+        NodeEntry node = nodes.get(member.node());
         yield node == null || node.run() != member.run() || !mayBecome(node.state(), state)
             ? this
             : withNode(member.node(), node.with(state), lastRun);
@@ -84,14 +84,14 @@ public record OwnershipTable(
       case TableCommand.SetPlan set -> setPlan(set, shape);
       case TableCommand.SetReplicationFactor set ->
           set.lastRun() == lastRun
-              ? setPlan(set.plan(), new RingShape(shape.slots(), set.copies(), shape.founders()))
+              ? setPlan(set.plan(), new ClusterShape(shape.slots(), set.copies(), shape.founders()))
               : this;
       case TableCommand.Define define -> define(define);
       case TableCommand.Recover(String survivor) -> Recovery.of(this, survivor);
     };
   }
 
-  private OwnershipTable setPlan(TableCommand.SetPlan set, RingShape next) {
+  private OwnershipTable setPlan(TableCommand.SetPlan set, ClusterShape next) {
     if (set.previous() != plan.number() || set.holders().size() != rows.size()) {
       return this;
     }
@@ -99,12 +99,12 @@ public record OwnershipTable(
     return new OwnershipTable(version + 1, id, next, lastRun, nodes, rows, planned, definitions);
   }
 
-  private static boolean mayBecome(RingNode.State before, RingNode.State next) {
+  private static boolean mayBecome(NodeEntry.State before, NodeEntry.State next) {
     return switch (next) {
-      case ACTIVE -> before == RingNode.State.LEAVING;
-      case STOPPING -> before == RingNode.State.ACTIVE;
-      case LEAVING -> before == RingNode.State.ACTIVE || before == RingNode.State.STOPPING;
-      case LOST -> before != RingNode.State.LOST;
+      case ACTIVE -> before == NodeEntry.State.LEAVING;
+      case STOPPING -> before == NodeEntry.State.ACTIVE;
+      case LEAVING -> before == NodeEntry.State.ACTIVE || before == NodeEntry.State.STOPPING;
+      case LOST -> before != NodeEntry.State.LOST;
     };
   }
 
@@ -113,35 +113,35 @@ public record OwnershipTable(
    * number of any node, so that a late duplicate of its command cannot undo its removal.
    */
   public int previousRun(NodeFacts joining) {
-    RingNode before = nodes.get(joining.name());
+    NodeEntry before = nodes.get(joining.name());
     return before != null ? before.run() : joining.voter() ? 0 : lastRun;
   }
 
   private OwnershipTable join(TableCommand.Join join) {
-    RingNode before = nodes.get(join.facts().name());
+    NodeEntry before = nodes.get(join.facts().name());
     boolean fits =
         join.shape().slots().equals(shape.slots())
             && join.previousRun() == previousRun(join.facts());
     if (!fits) {
       return this;
     }
-    boolean leaves = before != null && before.state() == RingNode.State.LEAVING;
-    RingNode.State state = leaves ? RingNode.State.LEAVING : RingNode.State.ACTIVE;
+    boolean leaves = before != null && before.state() == NodeEntry.State.LEAVING;
+    NodeEntry.State state = leaves ? NodeEntry.State.LEAVING : NodeEntry.State.ACTIVE;
     return withNode(
         join.facts().name(),
-        new RingNode(join.facts(), lastRun + 1, join.nonce(), state),
+        new NodeEntry(join.facts(), lastRun + 1, join.nonce(), state),
         lastRun + 1);
   }
 
   private OwnershipTable forget(Member member) {
-    RingNode node = nodes.get(member.node());
+    NodeEntry node = nodes.get(member.node());
     boolean isFree =
         node != null && node.run() == member.run() && !node.hasShare() && !isInAnySet(member);
     return isFree ? withNode(member.node(), null, lastRun) : this;
   }
 
-  private OwnershipTable withNode(String name, @Nullable RingNode node, int run) {
-    SortedMap<String, RingNode> next = new TreeMap<>(nodes);
+  private OwnershipTable withNode(String name, @Nullable NodeEntry node, int run) {
+    SortedMap<String, NodeEntry> next = new TreeMap<>(nodes);
     if (node == null) {
       next.remove(name);
     } else {

@@ -27,14 +27,14 @@ final class Recovery {
     if (table.id() == 0) {
       return table;
     }
-    SortedMap<String, RingNode> nodes = new TreeMap<>(table.nodes());
+    SortedMap<String, NodeEntry> nodes = new TreeMap<>(table.nodes());
     nodes.replaceAll((name, node) ->
-        node.with(name.equals(survivor) ? RingNode.State.ACTIVE : RingNode.State.LOST));
+        node.with(name.equals(survivor) ? NodeEntry.State.ACTIVE : NodeEntry.State.LOST));
     List<Row> rows = table.rows().stream().map(Recovery::jump).toList();
     return new OwnershipTable(
         table.version() + VERSION_STEP,
         table.id(),
-        new RingShape(table.shape().slots(), table.shape().copies(), 1),
+        new ClusterShape(table.shape().slots(), table.shape().copies(), 1),
         table.lastRun() + STEP,
         Collections.unmodifiableSortedMap(nodes),
         rows,

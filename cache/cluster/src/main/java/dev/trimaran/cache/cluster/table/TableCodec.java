@@ -31,7 +31,7 @@ public final class TableCodec {
   private static final int DEFINE = 6;
   private static final int RECOVER = 7;
   private static final int SET_REPLICATION_FACTOR = 8;
-  private static final List<RingNode.State> STATES = List.of(RingNode.State.values());
+  private static final List<NodeEntry.State> STATES = List.of(NodeEntry.State.values());
 
   private interface Reader<T> {
     T read(Decoder in) throws DecodeException;
@@ -51,7 +51,7 @@ public final class TableCodec {
               out.u8(SET_ROWS),
               rows.entrySet(),
               (encoder, row) -> row(out.varint(row.getKey()), row.getValue()));
-      case TableCommand.SetState(Member member, RingNode.State state) ->
+      case TableCommand.SetState(Member member, NodeEntry.State state) ->
           member(out.u8(SET_STATE).u8(state.ordinal()), member);
       case TableCommand.Forget(Member member) -> member(out.u8(FORGET), member);
       case TableCommand.SetPlan(long previous, List<List<String>> holders) ->
@@ -78,7 +78,7 @@ public final class TableCodec {
       case SET_ROWS ->
           new TableCommand.SetRows(sorted(list(in, unused -> Map.entry(number(in), row(in)))));
       case SET_STATE -> {
-        RingNode.State state = state(in);
+        NodeEntry.State state = state(in);
         yield new TableCommand.SetState(member(in), state);
       }
       case FORGET -> new TableCommand.Forget(member(in));
@@ -143,12 +143,12 @@ public final class TableCodec {
     }
   }
 
-  private static Map.Entry<String, RingNode> node(Decoder in) throws DecodeException {
-    RingNode node = new RingNode(facts(in), number(in), in.i64(), state(in));
+  private static Map.Entry<String, NodeEntry> node(Decoder in) throws DecodeException {
+    NodeEntry node = new NodeEntry(facts(in), number(in), in.i64(), state(in));
     return Map.entry(node.name(), node);
   }
 
-  private static RingNode.State state(Decoder in) throws DecodeException {
+  private static NodeEntry.State state(Decoder in) throws DecodeException {
     int state = in.u8();
     if (state >= STATES.size()) {
       throw new DecodeException("unknown node state " + state);
@@ -176,12 +176,12 @@ public final class TableCodec {
         number(in));
   }
 
-  private static void shape(Encoder out, RingShape shape) {
+  private static void shape(Encoder out, ClusterShape shape) {
     out.varint(shape.shards()).varint(shape.copies()).varint(shape.founders());
   }
 
-  private static RingShape shape(Decoder in) throws DecodeException {
-    return new RingShape(new Slots(number(in)), number(in), number(in));
+  private static ClusterShape shape(Decoder in) throws DecodeException {
+    return new ClusterShape(new Slots(number(in)), number(in), number(in));
   }
 
   private static void row(Encoder out, Row row) {

@@ -12,14 +12,14 @@ public sealed interface TableCommand {
    *
    * @param previousRun must equal {@link OwnershipTable#previousRun}, or the command is ignored
    */
-  record Join(NodeFacts facts, long nonce, int previousRun, RingShape shape)
+  record Join(NodeFacts facts, long nonce, int previousRun, ClusterShape shape)
       implements TableCommand {}
 
   /** Replaces rows by shard. Each row is accepted only if it has the next row version. */
   record SetRows(SortedMap<Integer, Row> rows) implements TableCommand {}
 
   /** Sets the state of a node, unless the node has restarted since. */
-  record SetState(Member member, RingNode.State state) implements TableCommand {}
+  record SetState(Member member, NodeEntry.State state) implements TableCommand {}
 
   /** Removes a node that is in no in-sync replica set and has no share of the data. */
   record Forget(Member member) implements TableCommand {}

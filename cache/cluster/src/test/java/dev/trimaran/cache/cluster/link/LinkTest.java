@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.model.WireReader;
+import dev.trimaran.cache.cluster.table.ClusterShape;
 import dev.trimaran.cache.cluster.table.Member;
 import dev.trimaran.cache.cluster.table.NodeFacts;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
 import dev.trimaran.cache.cluster.table.RingRules;
-import dev.trimaran.cache.cluster.table.RingShape;
 import dev.trimaran.cache.cluster.table.TableCommand;
 import dev.trimaran.cache.core.model.Slots;
 import dev.trimaran.testsupport.Seeds;
@@ -33,7 +33,7 @@ class LinkTest implements Link.Listener {
 
   private static TableCommand join(String name) {
     NodeFacts facts = new NodeFacts(name, name, name, name, "", 1, true, NodeFacts.RELEASE);
-    return new TableCommand.Join(facts, 1, 0, new RingShape(new Slots(1), 2, 2));
+    return new TableCommand.Join(facts, 1, 0, new ClusterShape(new Slots(1), 2, 2));
   }
 
   private Peers peers(Member self) {

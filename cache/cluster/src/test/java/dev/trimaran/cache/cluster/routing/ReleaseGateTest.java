@@ -3,9 +3,9 @@ package dev.trimaran.cache.cluster.routing;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.cache.cluster.table.ClusterShape;
 import dev.trimaran.cache.cluster.table.NodeFacts;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
-import dev.trimaran.cache.cluster.table.RingShape;
 import dev.trimaran.cache.cluster.table.TableCommand;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.Slots;
@@ -18,7 +18,7 @@ class ReleaseGateTest {
 
   private static OwnershipTable join(OwnershipTable table, int release) {
     var facts = new NodeFacts("n1", "", "", "", "", 1, true, release);
-    var shape = new RingShape(new Slots(1), 1, 1);
+    var shape = new ClusterShape(new Slots(1), 1, 1);
     return table.apply(new TableCommand.Join(facts, release, table.previousRun(facts), shape));
   }
 

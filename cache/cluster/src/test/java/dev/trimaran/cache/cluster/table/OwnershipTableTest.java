@@ -2,7 +2,7 @@ package dev.trimaran.cache.cluster.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.cache.cluster.table.RingNode.State;
+import dev.trimaran.cache.cluster.table.NodeEntry.State;
 import dev.trimaran.cache.cluster.table.TableCommand.Define;
 import dev.trimaran.cache.cluster.table.TableCommand.Forget;
 import dev.trimaran.cache.cluster.table.TableCommand.Join;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class OwnershipTableTest {
 
-  private static final RingShape SHAPE = new RingShape(new Slots(Slots.SHARDED), 2, 3);
+  private static final ClusterShape SHAPE = new ClusterShape(new Slots(Slots.SHARDED), 2, 3);
   private static final Member A = new Member("a", 1);
   private static final Member B = new Member("b", 2);
   private static final Row OWNED = new Row(1, 1, A, List.of(A, B));
@@ -72,7 +72,7 @@ class OwnershipTableTest {
     changesNothing(raise);
   }
 
-  private RingNode node(String name) {
+  private NodeEntry node(String name) {
     return Objects.requireNonNull(table.nodes().get(name));
   }
 
@@ -84,7 +84,7 @@ class OwnershipTableTest {
     assertThat(table.planned(255)).isEmpty();
 
     long id = table.id();
-    changes(new Join(facts("c"), 42, 0, new RingShape(SHAPE.slots(), 3, 5)));
+    changes(new Join(facts("c"), 42, 0, new ClusterShape(SHAPE.slots(), 3, 5)));
     assertThat(table.id()).isEqualTo(id);
     assertThat(table.shape()).isEqualTo(SHAPE);
   }
@@ -95,14 +95,14 @@ class OwnershipTableTest {
         new Join(new NodeFacts("c", "", "", "", "", 1, false, NodeFacts.RELEASE), 0, 2, SHAPE);
     changes(join);
     Member member = node("c").member();
-    changes(new TableCommand.SetState(member, RingNode.State.LEAVING));
+    changes(new TableCommand.SetState(member, NodeEntry.State.LEAVING));
     changes(new TableCommand.Forget(member));
     changesNothing(join);
   }
 
   @Test
   void aNodeWithADifferentShardCountCannotJoin() {
-    changesNothing(new Join(facts("c"), 0, 0, new RingShape(new Slots(1), 2, 3)));
+    changesNothing(new Join(facts("c"), 0, 0, new ClusterShape(new Slots(1), 2, 3)));
   }
 
   @Test

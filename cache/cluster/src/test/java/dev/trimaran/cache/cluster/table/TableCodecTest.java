@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.trimaran.base.codec.DecodeException;
+import dev.trimaran.cache.cluster.ring.HashRing;
 import dev.trimaran.cache.core.model.Slots;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class TableCodecTest {
 
-  private static final RingShape WHOLE = new RingShape(new Slots(1), 2, 3);
+  private static final ClusterShape WHOLE = new ClusterShape(new Slots(1), 2, 3);
   private static final Member A = new Member("a", 1);
   private static final Member B = new Member("ß", 2);
 
@@ -26,9 +27,9 @@ class TableCodecTest {
               new NodeFacts("a", "h:1", "h:2", "h:3", "east", 7, true, 1), -2, 0, WHOLE),
           new TableCommand.Join(new NodeFacts("ß", "", "", "", "", 1, false, 1), 5, 1, WHOLE),
           new TableCommand.SetRows(new TreeMap<>(Map.of(0, new Row(1, 300, A, List.of(A, B))))),
-          new TableCommand.SetState(A, RingNode.State.STOPPING),
-          new TableCommand.SetState(B, RingNode.State.LEAVING),
-          new TableCommand.SetState(B, RingNode.State.LOST),
+          new TableCommand.SetState(A, NodeEntry.State.STOPPING),
+          new TableCommand.SetState(B, NodeEntry.State.LEAVING),
+          new TableCommand.SetState(B, NodeEntry.State.LOST),
           new TableCommand.Forget(B),
           new TableCommand.SetPlan(0, List.of(List.of("ß", "a"))),
           new TableCommand.Define(0, new TreeMap<>(Map.of("user ann", "on", "user bob", ""))));
@@ -87,15 +88,14 @@ class TableCodecTest {
 
   @Test
   void aShardedTableRoundTrips() throws DecodeException {
-    RingShape shape = new RingShape(new Slots(Slots.SHARDED), 2, 3);
+    ClusterShape shape = new ClusterShape(new Slots(Slots.SHARDED), 2, 3);
     OwnershipTable table = OwnershipTable.EMPTY;
     for (String name : List.of("a", "b", "c")) {
       NodeFacts facts = new NodeFacts(name, "", "", "", "", 1, true, 1);
       table = table.apply(new TableCommand.Join(facts, 1, 0, shape));
     }
-    List<NodeFacts> nodes = table.nodes().values().stream().map(RingNode::facts).toList();
-    table =
-        table.apply(new TableCommand.SetPlan(0, Allocator.plan(table.plan().value(), nodes, 2)));
+    List<NodeFacts> nodes = table.nodes().values().stream().map(NodeEntry::facts).toList();
+    table = table.apply(new TableCommand.SetPlan(0, HashRing.plan(table.plan().value(), nodes, 2)));
     assertThat(TableCodec.decodeTable(TableCodec.encode(table))).isEqualTo(table);
   }
 

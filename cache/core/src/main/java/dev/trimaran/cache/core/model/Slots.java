@@ -3,7 +3,10 @@ package dev.trimaran.cache.core.model;
 import dev.trimaran.base.Checks;
 
 /**
- * The slots of Redis Cluster, and their division into shards of equal size.
+ * The hashing step of consistent hashing: maps a key to one of the slots of Redis Cluster, and the
+ * slot to a shard. The slots are the positions on the ring, and the shards are its virtual nodes,
+ * all of equal size. Neither depends on the cluster's nodes; {@code HashRing} in {@code
+ * cache/cluster} assigns the shards to nodes.
  *
  * @param shards 1 for an unsharded cluster, or {@link #SHARDED} for a sharded one; simulations use
  *     fewer

@@ -6,8 +6,8 @@ import dev.trimaran.base.port.Clock;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.cache.cluster.ClusterHost;
 import dev.trimaran.cache.cluster.ClusterNode;
+import dev.trimaran.cache.cluster.ClusterView;
 import dev.trimaran.cache.cluster.DataFiles;
-import dev.trimaran.cache.cluster.RingView;
 import dev.trimaran.cache.cluster.model.Bus;
 import dev.trimaran.cache.cluster.model.DiskState;
 import dev.trimaran.cache.cluster.model.Effect;
@@ -144,7 +144,7 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
   }
 
   @Override
-  public RingView view() {
+  public ClusterView view() {
     return node.view();
   }
 

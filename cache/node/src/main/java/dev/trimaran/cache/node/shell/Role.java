@@ -2,7 +2,7 @@ package dev.trimaran.cache.node.shell;
 
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.cache.cluster.ClusterNode;
-import dev.trimaran.cache.cluster.RingView;
+import dev.trimaran.cache.cluster.ClusterView;
 import dev.trimaran.cache.core.engine.Client;
 import dev.trimaran.cache.core.engine.Journal;
 import dev.trimaran.cache.core.model.Arguments;
@@ -45,7 +45,7 @@ public sealed interface Role permits Standalone, ClusterLoop {
   SnapshotSource snapshotSource();
 
   /** Returns this node's view of its cluster, or null for a standalone node. */
-  @Nullable RingView view();
+  @Nullable ClusterView view();
 
   /** Accepts connections from other nodes. Blocks, so it must not be called on the event loop. */
   void listen() throws IOException;

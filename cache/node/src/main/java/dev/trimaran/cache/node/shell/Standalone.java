@@ -2,7 +2,7 @@ package dev.trimaran.cache.node.shell;
 
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.cache.cluster.ClusterNode;
-import dev.trimaran.cache.cluster.RingView;
+import dev.trimaran.cache.cluster.ClusterView;
 import dev.trimaran.cache.core.engine.CacheEngine;
 import dev.trimaran.cache.core.engine.Client;
 import dev.trimaran.cache.core.engine.Journal;
@@ -46,7 +46,7 @@ final class Standalone implements Role {
   }
 
   @Override
-  public @Nullable RingView view() {
+  public @Nullable ClusterView view() {
     return null;
   }
 

@@ -8,8 +8,8 @@ import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.replication.Primary;
 import dev.trimaran.cache.cluster.replication.Replica;
 import dev.trimaran.cache.cluster.table.Member;
+import dev.trimaran.cache.cluster.table.NodeEntry;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
-import dev.trimaran.cache.cluster.table.RingNode;
 import dev.trimaran.cache.cluster.table.Row;
 import dev.trimaran.cache.cluster.table.Version;
 import dev.trimaran.cache.core.commands.dump.ValueSlices;
@@ -55,7 +55,7 @@ final class Invariants {
 
   /** Records that a node's files may lack writes that the node has acknowledged. */
   void mayHaveLostWrites(String name) {
-    RingNode node = cluster.table.now.nodes().get(name);
+    NodeEntry node = cluster.table.now.nodes().get(name);
     if (node != null) {
       lostWrites.put(name, node.run());
     }
@@ -64,7 +64,7 @@ final class Invariants {
   /** Checks each failover, and records the shards that are allowed to have lost writes. */
   void tableChanged(OwnershipTable before, OwnershipTable next) {
     next.nodes().values().stream()
-        .filter(node -> node.state() == RingNode.State.LOST)
+        .filter(node -> node.state() == NodeEntry.State.LOST)
         .forEach(node -> mayHaveLostWrites(node.name()));
     for (int shard = 0; shard < before.rows().size() && before.id() != 0; shard++) {
       Row row = before.row(shard);

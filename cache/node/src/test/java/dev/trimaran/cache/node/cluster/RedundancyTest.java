@@ -3,7 +3,7 @@ package dev.trimaran.cache.node.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.cache.cluster.table.ClusterBug;
-import dev.trimaran.cache.cluster.table.RingNode;
+import dev.trimaran.cache.cluster.table.NodeEntry;
 import dev.trimaran.cache.cluster.table.RingRules;
 import dev.trimaran.cache.cluster.table.TableCodec;
 import dev.trimaran.cache.cluster.table.TableCommand;
@@ -93,7 +93,7 @@ final class RedundancyTest {
           .collect(Collectors.joining(" | "));
     }
 
-    void setState(String name, RingNode.State state) {
+    void setState(String name, NodeEntry.State state) {
       TableCommand command =
           new TableCommand.SetState(cluster.cache(name).node.view().self(), state);
       cluster.table.propose("n1", TableCodec.encode(command));
@@ -169,7 +169,7 @@ final class RedundancyTest {
   @Test
   void removingANodeWaitsUntilItsDataFitsElsewhere() {
     Story story = new Story(sharded("allkeys-lru")).fillTo(0.8);
-    story.setState("n3", RingNode.State.LEAVING);
+    story.setState("n3", NodeEntry.State.LEAVING);
     story.scenario.run(4000);
     assertThat(story.hasLostNothing()).isTrue();
     assertThat(story.underReplicated()).isZero();

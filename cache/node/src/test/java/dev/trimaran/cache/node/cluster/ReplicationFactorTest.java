@@ -2,10 +2,10 @@ package dev.trimaran.cache.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.cache.cluster.table.Allocator;
+import dev.trimaran.cache.cluster.ring.HashRing;
 import dev.trimaran.cache.cluster.table.Member;
+import dev.trimaran.cache.cluster.table.NodeEntry;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
-import dev.trimaran.cache.cluster.table.RingNode;
 import dev.trimaran.cache.cluster.table.RingRules;
 import dev.trimaran.cache.cluster.table.TableCodec;
 import dev.trimaran.cache.cluster.table.TableCommand;
@@ -126,8 +126,8 @@ final class ReplicationFactorTest {
   }
 
   private static List<List<String>> planForTwo(OwnershipTable table) {
-    var nodes = table.nodes().values().stream().map(RingNode::facts).toList();
-    return Allocator.plan(table.plan().value(), nodes, 2);
+    var nodes = table.nodes().values().stream().map(NodeEntry::facts).toList();
+    return HashRing.plan(table.plan().value(), nodes, 2);
   }
 
   /**

@@ -5,11 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.port.LinkFaults;
 import dev.trimaran.cache.cluster.NodeSettings;
+import dev.trimaran.cache.cluster.table.ClusterShape;
 import dev.trimaran.cache.cluster.table.Member;
 import dev.trimaran.cache.cluster.table.NodeFacts;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
 import dev.trimaran.cache.cluster.table.RingRules;
-import dev.trimaran.cache.cluster.table.RingShape;
 import dev.trimaran.cache.cluster.table.Row;
 import dev.trimaran.cache.cluster.table.TableCodec;
 import dev.trimaran.cache.core.model.Slots;
@@ -92,7 +92,7 @@ public final class RunningCluster implements AutoCloseable {
     NodeSettings settings =
         new NodeSettings(
             facts,
-            new RingShape(new Slots(shards), 2, VOTERS),
+            new ClusterShape(new Slots(shards), 2, VOTERS),
             List.of(text("bus", 1), text("bus", 2)),
             RULES,
             Consistency.DEFAULT,

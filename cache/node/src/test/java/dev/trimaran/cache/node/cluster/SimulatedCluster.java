@@ -5,13 +5,13 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.cache.cluster.ClusterView;
 import dev.trimaran.cache.cluster.NodeSettings;
-import dev.trimaran.cache.cluster.RingView;
 import dev.trimaran.cache.cluster.table.ClusterBug;
+import dev.trimaran.cache.cluster.table.ClusterShape;
 import dev.trimaran.cache.cluster.table.NodeFacts;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
 import dev.trimaran.cache.cluster.table.RingRules;
-import dev.trimaran.cache.cluster.table.RingShape;
 import dev.trimaran.cache.cluster.table.Row;
 import dev.trimaran.cache.core.model.Slots;
 import dev.trimaran.cache.core.protocol.session.Consistency;
@@ -227,7 +227,7 @@ final class SimulatedCluster {
     NodeSettings settings =
         new NodeSettings(
             new NodeFacts(name, name + ":1", name + ":2", name, "", 1, isVoter(name), release),
-            new RingShape(new Slots(shape.shards()), shape.copies(), voters),
+            new ClusterShape(new Slots(shape.shards()), shape.copies(), voters),
             isVoter(name) ? List.of() : List.of("n1", "n2", "n3"),
             rules(name),
             Consistency.DEFAULT,
@@ -381,7 +381,7 @@ final class SimulatedCluster {
   private List<String> unsettled() {
     List<String> all = new ArrayList<>();
     running.forEach((name, cache) -> {
-      RingView view = cache.node.view();
+      ClusterView view = cache.node.view();
       if (!view.obstacle().isEmpty() || !view.moving().isEmpty()) {
         all.add(name + " " + view.obstacle() + " " + view.moving());
       }

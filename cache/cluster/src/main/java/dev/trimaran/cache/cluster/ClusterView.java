@@ -10,13 +10,13 @@ import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.model.WireReader;
 import dev.trimaran.cache.cluster.replication.Primary;
 import dev.trimaran.cache.cluster.replication.ReplicationCounts;
+import dev.trimaran.cache.cluster.ring.NextPlan;
 import dev.trimaran.cache.cluster.routing.TableEdits;
 import dev.trimaran.cache.cluster.table.Member;
-import dev.trimaran.cache.cluster.table.NextPlan;
 import dev.trimaran.cache.cluster.table.NodeCount;
+import dev.trimaran.cache.cluster.table.NodeEntry;
 import dev.trimaran.cache.cluster.table.NodeFacts;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
-import dev.trimaran.cache.cluster.table.RingNode;
 import dev.trimaran.cache.cluster.table.Row;
 import dev.trimaran.cache.core.store.Store;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 /**
  * A node's view of its cluster, for {@code INFO}, {@code RING}, metrics and the readiness check.
  */
-public final class RingView {
+public final class ClusterView {
 
   /**
    * The metrics that each node distributes by gossip.
@@ -55,7 +55,7 @@ public final class RingView {
   private final NextPlan nextPlan = new NextPlan();
   private Deviations deviations = new Deviations(-1, List.of(), List.of());
 
-  RingView(ClusterNode node, Peers peers, Store store, WaitReports waitReports) {
+  ClusterView(ClusterNode node, Peers peers, Store store, WaitReports waitReports) {
     this.node = node;
     this.peers = peers;
     this.store = store;
@@ -94,7 +94,7 @@ public final class RingView {
   }
 
   /** Returns a node's metrics, which are a few seconds old if it is another node. */
-  NodeMetrics metrics(RingNode of) {
+  NodeMetrics metrics(NodeEntry of) {
     Gossip gossip = node.gossip();
     WireReader in =
         new WireReader(
@@ -110,12 +110,12 @@ public final class RingView {
   }
 
   /** Returns the number of in-sync replica sets that contain a node. */
-  long inSyncShards(RingNode of) {
+  long inSyncShards(NodeEntry of) {
     return table().rows().stream().filter(row -> row.inSync().contains(of.member())).count();
   }
 
   /** Returns a node's health according to gossip. An unreachable node is at least suspect. */
-  Gossip.Health health(RingNode of) {
+  Gossip.Health health(NodeEntry of) {
     Gossip gossip = node.gossip();
     Peer peer = peers.of(of.member());
     if (peer == null || gossip == null) {
@@ -161,14 +161,14 @@ public final class RingView {
 
   /** Returns the unreachable voters if the others are not a majority, or else an empty list. */
   private List<String> missingVoterMajority() {
-    List<RingNode> voters =
+    List<NodeEntry> voters =
         table().nodes().values().stream().filter(each -> each.facts().voter()).toList();
     List<String> down =
-        voters.stream().filter(each -> isDown(each.member())).map(RingNode::name).toList();
+        voters.stream().filter(each -> isDown(each.member())).map(NodeEntry::name).toList();
     return voters.size() - down.size() > voters.size() / 2 ? List.of() : down;
   }
 
-  DiskState disk(RingNode of) {
+  DiskState disk(NodeEntry of) {
     return peers.diskOf(of.member());
   }
 
@@ -245,14 +245,14 @@ public final class RingView {
    * unready.
    */
   public String obstacle() {
-    RingNode self = table().running(self());
+    NodeEntry self = table().running(self());
     if (!node.isAdmitted() || self == null) {
       return "the cache has not joined its cluster";
     }
     if (!node.router().hasClusterSettings()) {
       return "the cache is waiting for the cluster's users and settings";
     }
-    if (self.state() == RingNode.State.STOPPING) {
+    if (self.state() == NodeEntry.State.STOPPING) {
       return "the cache is stopping";
     }
     String conflict = node.settings().minimumConflict(table().shape().copies());
@@ -281,8 +281,8 @@ public final class RingView {
 
   List<NodeFacts> sharing() {
     return table().nodes().values().stream()
-        .filter(RingNode::hasShare)
-        .map(RingNode::facts)
+        .filter(NodeEntry::hasShare)
+        .map(NodeEntry::facts)
         .toList();
   }
 

@@ -1,6 +1,6 @@
-package dev.trimaran.cache.cluster.table;
+package dev.trimaran.cache.cluster.ring;
 
-import static dev.trimaran.cache.cluster.table.DraftPlan.NONE;
+import static dev.trimaran.cache.cluster.ring.DraftPlan.NONE;
 
 import dev.trimaran.base.Checks;
 import java.util.ArrayDeque;

@@ -10,11 +10,11 @@ import dev.trimaran.cache.core.model.Slots;
  * @param copies the replication factor, which includes the primary
  * @param founders the number of nodes that the cluster waits for while it forms
  */
-public record RingShape(Slots slots, int copies, int founders) {
+public record ClusterShape(Slots slots, int copies, int founders) {
 
   public static final int MAX_COPIES = 7;
 
-  public RingShape {
+  public ClusterShape {
     Checks.argument(
         copies >= 1 && copies <= MAX_COPIES,
         "the replication factor must be between 1 and 7, but is " + copies);

@@ -1,10 +1,11 @@
-package dev.trimaran.cache.cluster.table;
+package dev.trimaran.cache.cluster.ring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.base.random.SeededRandomness;
+import dev.trimaran.cache.cluster.table.NodeFacts;
 import dev.trimaran.cache.core.model.Slots;
 import dev.trimaran.testsupport.Seeds;
 import java.util.ArrayList;
@@ -20,8 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code -Dallocator.print=true} prints the statistics of a growing ring. */
-class AllocatorTest {
+/** {@code -Dring.print=true} prints the statistics of a growing ring. */
+class HashRingTest {
 
   private static final List<List<String>> NEW_RING = Collections.nCopies(Slots.SHARDED, List.of());
 
@@ -41,7 +42,7 @@ class AllocatorTest {
   private static List<List<String>> grown(List<NodeFacts> nodes, int copies) {
     List<List<String>> plan = NEW_RING;
     for (int count = 1; count <= nodes.size(); count++) {
-      plan = Allocator.plan(plan, nodes.subList(0, count), copies);
+      plan = HashRing.plan(plan, nodes.subList(0, count), copies);
     }
     return plan;
   }
@@ -84,8 +85,8 @@ class AllocatorTest {
   void aJoinMovesOneShareAndLeavesTheRingEven(int count, int moved, int maxRanges) {
     List<NodeFacts> nodes = equalNodes(count);
     List<List<String>> before = grown(nodes.subList(0, count - 1), 2);
-    List<List<String>> plan = Allocator.plan(before, nodes, 2);
-    if (Boolean.getBoolean("allocator.print")) {
+    List<List<String>> plan = HashRing.plan(before, nodes, 2);
+    if (Boolean.getBoolean("ring.print")) {
       System.out.printf(
           Locale.ROOT,
           "%d nodes: fullest / mean %.2f data, %.2f primaries; %d copies moved, %d new primaries;"
@@ -107,14 +108,14 @@ class AllocatorTest {
   @ParameterizedTest
   @CsvSource({"1, 1", "3, 8", "5, 25", "10, 109", "100, 219"})
   void aRingThatBeginsWithManyNodesIsEvenAndHasFewRanges(int count, int maxRanges) {
-    List<List<String>> plan = Allocator.plan(NEW_RING, equalNodes(count), 2);
+    List<List<String>> plan = HashRing.plan(NEW_RING, equalNodes(count), 2);
     assertEven(plan, equalNodes(count));
     assertThat(ranges(plan)).isLessThanOrEqualTo(maxRanges);
   }
 
   @Test
   void theReplicasOfANodeAreSpreadOverSeveralOtherNodes() {
-    List<List<String>> plan = Allocator.plan(NEW_RING, equalNodes(10), 2);
+    List<List<String>> plan = HashRing.plan(NEW_RING, equalNodes(10), 2);
     for (NodeFacts node : equalNodes(10)) {
       var sharing = plan.stream().filter(row -> row.contains(node.name())).flatMap(List::stream);
       assertThat(sharing.distinct().count() - 1).as(node.name()).isGreaterThanOrEqualTo(3);
@@ -124,7 +125,7 @@ class AllocatorTest {
   @Test
   void aJoinerTakesReplicasRatherThanPrimaries() {
     List<List<String>> before = grown(equalNodes(2), 2);
-    List<List<String>> plan = Allocator.plan(before, equalNodes(3), 2);
+    List<List<String>> plan = HashRing.plan(before, equalNodes(3), 2);
     assertThat(IntStream.range(0, 256).filter(i -> !plan.get(i).contains(before.get(i).getFirst())))
         .hasSizeLessThan(43);
   }
@@ -132,7 +133,7 @@ class AllocatorTest {
   @Test
   void severalJoinersTakeOnlyTheirShares() {
     List<List<String>> before = grown(equalNodes(5), 2);
-    List<List<String>> plan = Allocator.plan(before, equalNodes(8), 2);
+    List<List<String>> plan = HashRing.plan(before, equalNodes(8), 2);
     assertEven(plan, equalNodes(8));
     assertThat(transfers(before, plan)).hasSize(3 * 64).containsOnly(name(5), name(6), name(7));
   }
@@ -144,7 +145,7 @@ class AllocatorTest {
     for (int leaver = 0; leaver < count; leaver++) {
       List<NodeFacts> rest = new ArrayList<>(equalNodes(count));
       int share = copies(before, List.of(rest.remove(leaver))).getFirst();
-      List<List<String>> plan = Allocator.plan(before, rest, 2);
+      List<List<String>> plan = HashRing.plan(before, rest, 2);
       assertEven(plan, rest);
       assertThat(transfers(before, plan)).as("leaver %d", leaver).hasSize(share);
     }
@@ -153,7 +154,7 @@ class AllocatorTest {
   @Test
   void aNodeThatReplacesAnotherTakesItsShare() {
     List<List<String>> before = grown(equalNodes(8), 2);
-    List<List<String>> plan = Allocator.plan(before, equalNodes(9).subList(1, 9), 2);
+    List<List<String>> plan = HashRing.plan(before, equalNodes(9).subList(1, 9), 2);
     assertThat(transfers(before, plan)).hasSize(64).containsOnly(name(8));
   }
 
@@ -161,7 +162,7 @@ class AllocatorTest {
   void primariesAreBalancedWithoutMovingData() {
     List<List<String>> before =
         grown(equalNodes(10), 2).stream().map(row -> row.stream().sorted().toList()).toList();
-    List<List<String>> plan = Allocator.plan(before, equalNodes(10), 2);
+    List<List<String>> plan = HashRing.plan(before, equalNodes(10), 2);
     assertEven(plan, equalNodes(10));
     assertThat(transfers(before, plan)).isEmpty();
   }
@@ -169,7 +170,7 @@ class AllocatorTest {
   @Test
   void loweringTheReplicationFactorMovesNoData() {
     List<List<String>> before = grown(equalNodes(7), 3);
-    List<List<String>> plan = Allocator.plan(before, equalNodes(7), 2);
+    List<List<String>> plan = HashRing.plan(before, equalNodes(7), 2);
     assertEven(plan, equalNodes(7));
     assertThat(transfers(before, plan)).isEmpty();
   }
@@ -210,33 +211,33 @@ class AllocatorTest {
   void theReplicasOfAnUnshardedClusterDoNotMove() {
     List<NodeFacts> nodes =
         List.of(node("d", "east", 1), node("c", "east", 1), node("a", "west", 100));
-    assertThat(Allocator.plan(List.of(List.of("d", "c")), nodes, 2))
+    assertThat(HashRing.plan(List.of(List.of("d", "c")), nodes, 2))
         .containsExactly(List.of("d", "c"));
-    assertThat(Allocator.plan(List.of(List.of("gone", "d")), nodes, 3))
+    assertThat(HashRing.plan(List.of(List.of("gone", "d")), nodes, 3))
         .containsExactly(List.of("d", "a", "c"));
-    assertThat(Allocator.plan(List.of(List.of("d", "c")), nodes, 1)).containsExactly(List.of("d"));
+    assertThat(HashRing.plan(List.of(List.of("d", "c")), nodes, 1)).containsExactly(List.of("d"));
   }
 
   @Test
   void anUnshardedClusterChoosesReplicasByZoneDiversityAndThenByName() {
-    assertThat(Allocator.plan(List.of(List.of()), equalNodes(3).reversed(), 2))
+    assertThat(HashRing.plan(List.of(List.of()), equalNodes(3).reversed(), 2))
         .containsExactly(List.of(name(0), name(1)));
     List<NodeFacts> zoned =
         List.of(node("a", "east", 1), node("b", "east", 1), node("c", "west", 1));
-    assertThat(Allocator.plan(List.of(List.of()), zoned, 2)).containsExactly(List.of("a", "c"));
+    assertThat(HashRing.plan(List.of(List.of()), zoned, 2)).containsExactly(List.of("a", "c"));
   }
 
   @Test
   void aPlanWithoutNodesAssignsNoShards() {
-    assertThat(Allocator.plan(grown(equalNodes(2), 2), List.of(), 2)).isEqualTo(NEW_RING);
+    assertThat(HashRing.plan(grown(equalNodes(2), 2), List.of(), 2)).isEqualTo(NEW_RING);
   }
 
   @Test
   void duplicateNodeNamesAndZeroReplicasAreRejected() {
     List<NodeFacts> twins = List.of(node("a", "", 1), node("a", "", 2));
-    assertThatIllegalArgumentException().isThrownBy(() -> Allocator.plan(NEW_RING, twins, 2));
+    assertThatIllegalArgumentException().isThrownBy(() -> HashRing.plan(NEW_RING, twins, 2));
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> Allocator.plan(NEW_RING, equalNodes(2), 0));
+        .isThrownBy(() -> HashRing.plan(NEW_RING, equalNodes(2), 0));
   }
 
   @Test
@@ -262,9 +263,9 @@ class AllocatorTest {
         nodes.add(node(name, zone == 0 ? "" : "zone" + zone, 1 + random.nextInt(mostWeight)));
       }
       List<List<String>> before = plan;
-      plan = Allocator.plan(before, nodes, copies);
-      assertThat(Allocator.plan(before, nodes.reversed(), copies)).as("order").isEqualTo(plan);
-      assertThat(Allocator.plan(plan, nodes, copies)).as("planned again").isEqualTo(plan);
+      plan = HashRing.plan(before, nodes, copies);
+      assertThat(HashRing.plan(before, nodes.reversed(), copies)).as("order").isEqualTo(plan);
+      assertThat(HashRing.plan(plan, nodes, copies)).as("planned again").isEqualTo(plan);
       if (plan.size() > 1) {
         assertSound(plan, nodes, copies);
       }

@@ -6,7 +6,7 @@ package dev.trimaran.cache.cluster.table;
  * @param run the number of the node's latest incarnation
  * @param nonce a random number by which that process recognizes its entry
  */
-public record RingNode(NodeFacts facts, int run, long nonce, State state) {
+public record NodeEntry(NodeFacts facts, int run, long nonce, State state) {
 
   /** Determines whether a node should store data. */
   public enum State {
@@ -39,7 +39,7 @@ public record RingNode(NodeFacts facts, int run, long nonce, State state) {
         : row.inSync().stream().anyMatch(member -> member.node().equals(name()));
   }
 
-  public RingNode with(State next) {
-    return new RingNode(facts, run, nonce, next);
+  public NodeEntry with(State next) {
+    return new NodeEntry(facts, run, nonce, next);
   }
 }

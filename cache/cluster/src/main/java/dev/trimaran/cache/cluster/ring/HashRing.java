@@ -1,14 +1,15 @@
-package dev.trimaran.cache.cluster.table;
+package dev.trimaran.cache.cluster.ring;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.cache.cluster.table.NodeFacts;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
 /**
- * Decides which nodes should store each shard. Shards have equal size and are assigned explicitly,
- * as in strategy 3 of Dynamo (DeCandia et al., SOSP 2007, section 6.2).
+ * The assignment step of consistent hashing: decides which nodes should store each shard of the
+ * ring. {@linkplain dev.trimaran.cache.cluster.ring The package} explains the idea with an example.
  *
  * <p>Each plan is derived from the previous plan, so that little data moves:
  *
@@ -22,9 +23,9 @@ import java.util.List;
  * <p>Zones take precedence over balance. With two zones and two replicas, a node that is alone in
  * its zone stores everything. A node without a zone counts as a zone of its own.
  */
-public final class Allocator {
+public final class HashRing {
 
-  private Allocator() {}
+  private HashRing() {}
 
   /**
    * Returns the next plan. The result is deterministic, does not depend on the order of {@code

@@ -1,6 +1,7 @@
-package dev.trimaran.cache.cluster.table;
+package dev.trimaran.cache.cluster.ring;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.cache.cluster.table.NodeFacts;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -8,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A mutable plan on which the {@link Allocator} works. Nodes are numbered in the order of their
+ * A mutable plan on which the {@link HashRing} works. Nodes are numbered in the order of their
  * names. Each shard has one <em>place</em> for each replica, and place 0 is the primary.
  */
 final class DraftPlan {

@@ -1,10 +1,13 @@
-package dev.trimaran.cache.cluster.table;
+package dev.trimaran.cache.cluster.ring;
 
+import dev.trimaran.cache.cluster.table.NodeEntry;
+import dev.trimaran.cache.cluster.table.NodeFacts;
+import dev.trimaran.cache.cluster.table.OwnershipTable;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches the result of the {@link Allocator}. Clients wait while it runs, and most changes of the
+ * Caches the result of the {@link HashRing}. Clients wait while it runs, and most changes of the
  * table, such as handovers, do not affect the plan.
  */
 public final class NextPlan {
@@ -17,11 +20,11 @@ public final class NextPlan {
   /** Returns the plan that a table should have, which may equal its current plan. */
   public List<List<String>> of(OwnershipTable table) {
     List<NodeFacts> sharing =
-        table.nodes().values().stream().filter(RingNode::hasShare).map(RingNode::facts).toList();
+        table.nodes().values().stream().filter(NodeEntry::hasShare).map(NodeEntry::facts).toList();
     Inputs current = new Inputs(table.plan().value(), sharing, table.shape().copies());
     if (!current.equals(inputs)) {
       inputs = current;
-      result = Allocator.plan(current.plan(), sharing, current.copies());
+      result = HashRing.plan(current.plan(), sharing, current.copies());
     }
     return result;
   }
