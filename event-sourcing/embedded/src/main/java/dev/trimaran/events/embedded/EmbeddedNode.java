@@ -4,7 +4,6 @@ import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Network;
 import dev.trimaran.base.port.World;
 import dev.trimaran.base.reflect.ProtobufVersion;
-import dev.trimaran.events.client.dns.GrpcProviders;
 import dev.trimaran.events.node.EventNode;
 import dev.trimaran.events.node.EventNodeConfig;
 import dev.trimaran.events.node.budget.CallMemory;
@@ -174,7 +173,6 @@ final class EmbeddedNode implements AutoCloseable {
 
   /** Opens a channel to the in-process server of a node. */
   static ManagedChannel channel(String name) {
-    GrpcProviders.registerMissing();
     return InProcessChannelBuilder.forName(name).directExecutor().build();
   }
 

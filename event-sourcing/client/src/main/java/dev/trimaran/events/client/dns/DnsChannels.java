@@ -25,7 +25,6 @@ public final class DnsChannels {
 
   @SuppressWarnings("deprecation") // The replacement registers a resolver for the whole JVM.
   public static ManagedChannelBuilder<?> builder(String address, ChannelCredentials credentials) {
-    GrpcProviders.registerMissing();
     String uri = "dns:///" + address.replace("[", "%5B").replace("]", "%5D");
     if (URI.create("//" + address).getHost() != null) {
       try {

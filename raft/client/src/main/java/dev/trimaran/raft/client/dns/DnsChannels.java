@@ -23,7 +23,6 @@ public final class DnsChannels {
 
   @SuppressWarnings("deprecation") // The replacement registers a resolver for the whole JVM.
   public static NettyChannelBuilder builder(String address, ChannelCredentials credentials) {
-    GrpcProviders.registerMissing();
     var builder =
         NettyChannelBuilder.forTarget(
             "dns:///" + address.replace("[", "%5B").replace("]", "%5D"), credentials);
