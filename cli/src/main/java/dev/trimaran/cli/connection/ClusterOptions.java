@@ -113,11 +113,7 @@ public final class ClusterOptions extends StoreConnection {
 
   @Override
   protected Login login() {
-    // Release 0.2.0 accepts "status --endpoints ... --user NAME" with only the event store's
-    // password. That password must not be sent to the key-value store, and is no error either.
-    boolean hasOnlyEventsPassword =
-        passwordFile == null && Service.EVENTS.hasPassword() && !Service.KV.hasPassword();
-    return usesEvents || kvLogin().isGiven() || hasOnlyEventsPassword ? kvLogin() : sharedLogin();
+    return usesEvents || kvLogin().isGiven() ? kvLogin() : sharedLogin();
   }
 
   @Override

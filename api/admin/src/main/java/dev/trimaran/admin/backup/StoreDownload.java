@@ -9,8 +9,6 @@ import dev.trimaran.admin.model.ProgressListener.Unit;
 import dev.trimaran.base.codec.Digests;
 import dev.trimaran.base.file.DurableFiles;
 import dev.trimaran.client.config.ServiceConfig;
-import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.kv.EtcdError;
 import dev.trimaran.raft.client.KvException;
 import dev.trimaran.raft.client.etcd.KVGrpc;
 import dev.trimaran.raft.client.etcd.MaintenanceGrpc;
@@ -75,12 +73,6 @@ final class StoreDownload {
     try {
       return new KvConnection(nodes).onOneNode(channel -> download(channel, file));
     } catch (KvException e) {
-      if (EtcdError.NO_SNAPSHOTS.matches(e)) {
-        throw TrimaranException.failed(
-            "OLD_RELEASE",
-            "the nodes run a release that cannot send a snapshot of the key-value store",
-            "upgrade at least one node, or back up the other systems with --no-store");
-      }
       throw connection.error(e);
     }
   }

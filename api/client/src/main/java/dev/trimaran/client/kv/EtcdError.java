@@ -14,8 +14,7 @@ public enum EtcdError {
   TOO_LARGE("request is too large", "larger than max", "exceeds maximum size"),
   COMPACTED("required revision has been compacted"),
   LEASE_EXISTS("lease already exists"),
-  LEASE_NOT_FOUND("requested lease not found"),
-  NO_SNAPSHOTS("snapshot is not supported");
+  LEASE_NOT_FOUND("requested lease not found");
 
   private final List<String> texts;
 
