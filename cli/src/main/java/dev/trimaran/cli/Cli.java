@@ -113,7 +113,7 @@ final class Cli {
       output.error(
           failure.getCause() instanceof HomePaths.AmbiguousPathException path
               ? unexpected(path)
-              : UsageErrors.of(failure, List.of(args)));
+              : UsageErrors.of(failure));
       return ExitCode.USAGE.number();
     });
     command.setExecutionStrategy(parsed -> {

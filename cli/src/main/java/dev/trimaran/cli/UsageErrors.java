@@ -1,6 +1,5 @@
 package dev.trimaran.cli;
 
-import dev.trimaran.base.file.HeapFlags;
 import dev.trimaran.client.failure.TrimaranException;
 import java.nio.file.InvalidPathException;
 import java.util.Arrays;
@@ -17,7 +16,7 @@ final class UsageErrors {
 
   private UsageErrors() {}
 
-  static TrimaranException of(ParameterException failure, List<String> args) {
+  static TrimaranException of(ParameterException failure) {
     CommandSpec command = failure.getCommandLine().getCommandSpec();
     String message = String.valueOf(failure.getMessage());
     String hint = command.qualifiedName() + " --help";
@@ -26,7 +25,7 @@ final class UsageErrors {
       if (!unmatched.isUnknownOption() && !words.isEmpty()) {
         message = "too many arguments: " + String.join(" ", words);
       }
-      hint = advice(unmatched, command, args).orElse(hint);
+      hint = advice(unmatched, command).orElse(hint);
     } else if (failure.getArgSpec() instanceof PositionalParamSpec parameter
         && parameter.type().isEnum()) {
       String choices =
@@ -46,19 +45,12 @@ final class UsageErrors {
   /** Returns the error for a file name that the locale's character set cannot represent. */
   static TrimaranException badFileName(String message) {
     return TrimaranException.invalid(
-        "BAD_FILE_NAME", message, "set LC_ALL=C.UTF-8 in the environment");
+        "BAD_FILE_NAME", message, "check that the locale C.UTF-8 is installed");
   }
 
-  private static Optional<String> advice(
-      UnmatchedArgumentException failure, CommandSpec command, List<String> args) {
+  private static Optional<String> advice(UnmatchedArgumentException failure, CommandSpec command) {
     String name = command.qualifiedName();
     String help = name + " --help";
-    if (name.matches("trimaran (up|demo|restore|stream restore|ring add)")) {
-      Optional<String> heap = HeapFlags.advice(name, args);
-      if (heap.isPresent()) {
-        return heap;
-      }
-    }
     if (!command.subcommands().isEmpty()) {
       return Optional.of("options follow the last subcommand; " + help);
     }

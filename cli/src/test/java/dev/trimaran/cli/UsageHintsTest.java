@@ -36,12 +36,4 @@ class UsageHintsTest {
   void namesWithBracketsAreNotMistakenForJson() {
     assertThat(List.of("{user}:1", "{user}", "[draft]", "12")).noneMatch(Arguments::looksLikeJson);
   }
-
-  @Test
-  void heapFlagsAreRejectedWithTheCorrectCommand() {
-    for (String flag : List.of("--memory 2g", "--heap-size=2gb", "-Xmx2g", "-- -Xmx2g")) {
-      Invocation.of("up " + flag).assertFails(2, "TRIMARAN_JAVA_OPTS=-Xmx2g trimaran up");
-      Invocation.of("demo " + flag).assertFails(2, "TRIMARAN_JAVA_OPTS=-Xmx2g trimaran demo");
-    }
-  }
 }

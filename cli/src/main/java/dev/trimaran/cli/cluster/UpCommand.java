@@ -8,7 +8,6 @@ import dev.trimaran.admin.local.SecurityRequest;
 import dev.trimaran.admin.local.UpOptions;
 import dev.trimaran.admin.local.directory.ServerFlags;
 import dev.trimaran.admin.local.layout.ClusterDirectory;
-import dev.trimaran.base.file.HeapFlags;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.output.Confirmation;
 import dev.trimaran.cli.output.ConsoleCommand;
@@ -183,10 +182,6 @@ public final class UpCommand extends ConsoleCommand {
 
   @Override
   public void run() throws IOException, InterruptedException {
-    HeapFlags.advice("trimaran up", serverFlags)
-        .ifPresent(advice -> {
-          throw TrimaranException.usage("no server flag sets the heap size", advice);
-        });
     ServerFlags.requireFlags(
         serverFlags,
         "use trimaran up --nodes 3 to start three nodes, and put server flags after --");

@@ -1,7 +1,6 @@
 package dev.trimaran.server.config;
 
 import dev.trimaran.base.NearestWord;
-import dev.trimaran.base.file.HeapFlags;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -66,13 +65,6 @@ record CommandLine(
       String name = equals < 0 ? text : text.substring(0, equals);
       FlagKind kind = dialect.flags().get(name);
       if (kind == null) {
-        List<String> flagAndValue = arguments.subList(at - 1, Math.min(at + 1, arguments.size()));
-        HeapFlags.advice(dialect.command(), flagAndValue)
-            .ifPresent(advice -> {
-              throw new ConfigException(
-                  "unknown flag %s; %s (--help lists the limits on stored data)"
-                      .formatted(flagAndValue.getFirst(), advice));
-            });
         throw new ConfigException(
             "unknown flag --%s; did you mean --%s? Run '%s --help' to list all flags"
                 .formatted(
