@@ -1,7 +1,7 @@
 @echo off
 rem The trimaran command for Windows. It runs an unpacked archive, or what "mvn package" has built in a checkout.
 rem
-rem   TRIMARAN_JAVA_HOME  the JDK to use (default: the first JDK 25 or newer that is found)
+rem   TRIMARAN_JAVA_HOME  the JDK to use (default: a JDK 25 or newer in JAVA_HOME, or else on the PATH)
 rem   TRIMARAN_JAVA_OPTS  additional JVM flags, which override the defaults (example: -Xmx2g)
 rem
 rem dev.trimaran.base.hosting.Launcher assembles the same command line for the processes that a subcommand starts.
@@ -19,10 +19,11 @@ for %%c in (bench chaos package train) do if "%~1"=="%%c" goto fail
 
 set t_jdk=
 if defined TRIMARAN_JAVA_HOME call :consider "%TRIMARAN_JAVA_HOME%"
+set "t_error=TRIMARAN_JAVA_HOME does not name a JDK 25 or newer; correct or unset it"
+if defined TRIMARAN_JAVA_HOME if not defined t_jdk goto fail
 if defined JAVA_HOME call :consider "%JAVA_HOME%"
 for %%j in (java.exe) do call :consider "%%~dp$PATH:j.."
-for /d %%d in ("%ProgramFiles%\Java\*" "%ProgramFiles%\Eclipse Adoptium\*" "%ProgramFiles%\Microsoft\jdk*" "%USERPROFILE%\.jdks\*") do call :consider "%%~d"
-set "t_error=no JDK 25 or newer was found; install one, for example from https://adoptium.net, or set TRIMARAN_JAVA_HOME"
+set "t_error=no JDK 25 or newer is in JAVA_HOME or on the PATH; install one, for example from https://adoptium.net, or set TRIMARAN_JAVA_HOME"
 if not defined t_jdk goto fail
 
 set t_kind=cli

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.base.file.CommandLineText;
 import dev.trimaran.base.file.HomePaths;
-import dev.trimaran.base.file.Platform;
 import dev.trimaran.learn.project.LearnException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -49,9 +48,16 @@ public final class Main {
   private Main() {}
 
   public static void main(String[] decoded) {
-    String[] args = Platform.isWindows() ? CommandLineText.arguments(decoded) : decoded;
     var out = new PrintWriter(System.out, true, UTF_8);
     var err = new PrintWriter(System.err, true, UTF_8);
+    String[] args;
+    try {
+      args = CommandLineText.arguments(decoded);
+    } catch (IllegalArgumentException e) {
+      err.println("trimaran learn: " + e.getMessage());
+      System.exit(CommandLine.ExitCode.USAGE);
+      return;
+    }
     // Discard System.out and System.err, because a thread that is stuck in the learner's code could
     // keep printing after the verdict.
     System.setOut(new PrintStream(OutputStream.nullOutputStream(), false, UTF_8));

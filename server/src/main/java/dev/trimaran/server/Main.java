@@ -143,7 +143,7 @@ public final class Main {
       err.println(dialect.command() + ": " + e.getMessage());
       return EXIT_USAGE;
     } catch (InvalidPathException e) {
-      err.println("trimaran: " + e.getMessage() + "; set LC_ALL=C.UTF-8 in the environment");
+      err.println("trimaran: " + e.getMessage() + "; check that the locale C.UTF-8 is installed");
       return EXIT_USAGE;
     }
     Optional<String> heapFlag = ContainerMemory.requestedFlag(config.roles());

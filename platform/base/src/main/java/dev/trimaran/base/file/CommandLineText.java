@@ -1,43 +1,35 @@
 package dev.trimaran.base.file;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
 /**
- * Recovers the original text of command-line arguments.
+ * Ensures that command-line arguments and environment variables are read as the user typed them.
  *
- * <p>The JVM decodes arguments with the locale's encoding. Cron jobs and minimal containers use the
- * C locale, in which every non-ASCII byte becomes U+FFFD. Linux keeps the original bytes in {@code
- * /proc/self/cmdline}, so this class reads that file and decodes the arguments as UTF-8. An
- * argument that is not valid UTF-8 is rejected. On Windows, the launcher passes the command line in
+ * <p>The shell launcher selects a UTF-8 locale, in which the JVM turns invalid bytes into U+FFFD.
+ * Text with that character is therefore rejected. On Windows, {@code java.exe} would convert the
+ * arguments to the ANSI code page and expand wildcards, so the launcher passes the command line in
  * the environment variable that the property {@code trimaran.arguments} names.
  */
 public final class CommandLineText {
 
-  private static final Path COMMAND_LINE = Path.of("/proc/self/cmdline");
-  private static final char REPLACEMENT_CHARACTER = '\uFFFD';
-
   private CommandLineText() {}
 
   /**
-   * Returns the arguments of this process, decoded as UTF-8.
+   * Returns the arguments of this process.
    *
    * @param decoded the arguments that {@code main} received
-   * @throws IllegalArgumentException if the original text of an argument cannot be recovered
+   * @throws IllegalArgumentException if the JVM could not decode an argument
    */
   public static String[] arguments(String[] decoded) {
     String variable = System.getProperty("trimaran.arguments");
     String typed = variable == null ? null : System.getenv(variable);
-    return typed == null ? arguments(decoded, COMMAND_LINE) : splitAsOnWindows(typed);
+    String[] arguments = typed == null ? decoded : splitAsOnWindows(typed);
+    for (int i = 0; i < arguments.length; i++) {
+      requireDecoded(arguments[i], "argument " + (i + 1));
+    }
+    return arguments;
   }
 
   /** Splits a command line by the rules of Microsoft's C runtime. */
@@ -75,57 +67,6 @@ public final class CommandLineText {
     return words.toArray(String[]::new);
   }
 
-  static String[] arguments(String[] decoded, Path commandLine) {
-    if (String.join("", decoded).chars().allMatch(c -> c < 0x80)) {
-      return decoded;
-    }
-    List<byte[]> splitArguments;
-    try {
-      splitArguments =
-          Files.exists(commandLine) ? splitArguments(Files.readAllBytes(commandLine)) : List.of();
-    } catch (IOException e) {
-      splitArguments = List.of();
-    }
-    String[] recovered = new String[decoded.length];
-    for (int i = 0; i < recovered.length; i++) {
-      int argument =
-          splitArguments.size() - recovered.length + i; // The JVM's own options come first.
-      recovered[i] =
-          argument < 0
-              ? requireDecoded(decoded[i], i)
-              : decodeUtf8(splitArguments.get(argument), i);
-    }
-    return recovered;
-  }
-
-  /** Splits a command line into its NUL-terminated arguments. */
-  private static List<byte[]> splitArguments(byte[] commandLine) {
-    List<byte[]> splitArguments = new ArrayList<>();
-    int start = 0;
-    for (int i = 0; i < commandLine.length; i++) {
-      if (commandLine[i] == 0) {
-        splitArguments.add(Arrays.copyOfRange(commandLine, start, i));
-        start = i + 1;
-      }
-    }
-    return splitArguments;
-  }
-
-  private static String decodeUtf8(byte[] argument, int index) {
-    try {
-      return UTF_8.newDecoder().decode(ByteBuffer.wrap(argument)).toString();
-    } catch (CharacterCodingException e) {
-      throw notUtf8("argument " + (index + 1));
-    }
-  }
-
-  private static String requireDecoded(String decoded, int index) {
-    if (decoded.indexOf(REPLACEMENT_CHARACTER) >= 0) {
-      throw notUtf8("argument " + (index + 1));
-    }
-    return decoded;
-  }
-
   /**
    * Rejects environment variables that the JVM could not decode.
    *
@@ -134,16 +75,18 @@ public final class CommandLineText {
    */
   public static void requireDecodable(Map<String, String> environment, String prefix) {
     environment.forEach((name, value) -> {
-      if (name.startsWith(prefix) && value.indexOf(REPLACEMENT_CHARACTER) >= 0) {
-        throw notUtf8("the variable " + name);
+      if (name.startsWith(prefix)) {
+        requireDecoded(value, "the variable " + name);
       }
     });
   }
 
-  private static IllegalArgumentException notUtf8(String description) {
-    return new IllegalArgumentException(
-        description
-            + " is not UTF-8, or the locale does not use UTF-8; set LC_ALL=C.UTF-8 and enter the"
-            + " text as UTF-8");
+  private static void requireDecoded(String text, String description) {
+    if (text.indexOf('\uFFFD') >= 0) {
+      throw new IllegalArgumentException(
+          description
+              + " is not UTF-8, or contains the replacement character U+FFFD; enter the text as"
+              + " UTF-8, and check that the locale C.UTF-8 is installed");
+    }
   }
 }
