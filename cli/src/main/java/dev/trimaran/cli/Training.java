@@ -14,9 +14,7 @@ final class Training {
   private Training() {}
 
   public static void main(String[] args) throws IOException {
-    TextInput commands = new TextInput(System.in, "standard input");
-    String command;
-    while ((command = commands.readLine()) != null) {
+    for (String command : TextInput.lines(System.in, "standard input")) {
       Main.run(command.split(" "));
     }
     Runtime.getRuntime().halt(0);

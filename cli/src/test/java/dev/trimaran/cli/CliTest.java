@@ -33,7 +33,11 @@ class CliTest {
   @TempDir private Path temporary = Path.of("");
 
   private int run(String... args) {
-    InputStream in = new ByteArrayInputStream(new byte[0]);
+    return runWithInput(new byte[0], args);
+  }
+
+  private int runWithInput(byte[] input, String... args) {
+    InputStream in = new ByteArrayInputStream(input);
     return new Cli(new Console(in, stream(out), stream(err), false)).run(args);
   }
 
@@ -109,6 +113,21 @@ class CliTest {
     assertThat(run(withDirectory(line))).isEqualTo(2);
     assertThat(out()).isEmpty();
     assertThat(err()).startsWith("trimaran: ").contains("next: ");
+  }
+
+  @Test
+  void rejectsATransactionWithAFourthSection() {
+    String text = "mod(\"a\") = \"0\"\n\n\nput a 1\n\nget a\n";
+    assertThat(runWithInput(text.getBytes(StandardCharsets.UTF_8), "kv", "txn")).isEqualTo(2);
+    assertThat(err()).contains("continues after the transaction's third section");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"kv txn", "kv txn --interactive"})
+  void rejectsATransactionThatIsNotUtf8(String line) {
+    byte[] input = "\nput name José\n".getBytes(StandardCharsets.ISO_8859_1);
+    assertThat(runWithInput(input, line.split(" "))).isEqualTo(2);
+    assertThat(err()).contains("standard input", "UTF-8");
   }
 
   private String[] withDirectory(String line) {

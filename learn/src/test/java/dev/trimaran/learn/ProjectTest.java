@@ -206,15 +206,18 @@ class ProjectTest {
   }
 
   @Test
-  void sourcesCompileInTheEncodingsThatEditorsWrite() throws IOException {
-    write("lab/A.java", "\uFEFFpackage lab; class A { B b; C c; D d; }");
+  void acceptsAByteOrderMarkAndExplainsInvalidText() throws IOException {
+    write("lab/A.java", "\uFEFFpackage lab; class A { B b; C c; }");
     write("lab/B.java", "\uFEFFpackage lab; class B {}");
     Files.writeString(
         scratch.resolve("lab/C.java"),
         "\uFEFFpackage lab; class C {}",
         Charset.forName("UTF-16LE"));
-    Files.writeString(scratch.resolve("lab/D.java"), "package lab; class D {} // é", ISO_8859_1);
     Compilation.compile(scratch, scratch.resolve("out"), List.of("lab.A")).close();
+
+    Files.writeString(scratch.resolve("lab/B.java"), "package lab;\nclass B {} // é", ISO_8859_1);
+    assertThatThrownBy(() -> Compilation.compile(scratch, scratch.resolve("out"), List.of("lab.A")))
+        .hasMessageContainingAll("line 2 of", "B.java", "save it as UTF-8");
 
     write("lab/B.java", "package lab; class\u00A0B {}");
     assertThatThrownBy(() -> Compilation.compile(scratch, scratch.resolve("out"), List.of("lab.A")))

@@ -1,13 +1,19 @@
 package dev.trimaran.cli.kv;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.trimaran.admin.connection.kv.EtcdCall;
 import dev.trimaran.admin.connection.kv.EtcdMessage;
 import dev.trimaran.base.file.TextInput;
 import dev.trimaran.cli.connection.ConnectionOptions;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.failure.TrimaranException;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -86,22 +92,39 @@ public final class TxnCommand extends ConsoleCommand {
 
   private void readStandardInput() {
     output().progress("reading the transaction from standard input; press Ctrl-D to finish");
-    TextInput reader = new TextInput(console().in(), "standard input");
     try {
-      readSection(reader, "compares:", compares);
-      readSection(reader, "success requests (get, put, del):", success);
-      readSection(reader, "failure requests (get, put, del):", failure);
+      // A user who types the transaction ends it with an empty line, not with the end of the input.
+      Iterator<String> lines =
+          interactive
+              ? new BufferedReader(new InputStreamReader(console().in(), UTF_8.newDecoder()))
+                  .lines()
+                  .iterator()
+              : TextInput.lines(console().in(), "standard input").iterator();
+      readSection(lines, "compares:", compares);
+      readSection(lines, "success requests (get, put, del):", success);
+      readSection(lines, "failure requests (get, put, del):", failure);
+      if (!interactive && lines.hasNext()) {
+        throw TrimaranException.invalid(
+            "BAD_TXN",
+            "standard input continues after the transaction's third section",
+            "put exactly one empty line after the comparisons and after the success operations");
+      }
     } catch (IOException e) {
       throw TrimaranException.invalid("BAD_TEXT", String.valueOf(e.getMessage()), "");
+    } catch (UncheckedIOException e) {
+      throw TrimaranException.invalid(
+          "BAD_TEXT",
+          "standard input cannot be read as UTF-8: " + e.getCause(),
+          "enter the text as UTF-8");
     }
   }
 
-  private void readSection(TextInput reader, String title, List<String> into) throws IOException {
+  private void readSection(Iterator<String> lines, String title, List<String> into) {
     if (interactive) {
       console().err().println(title);
     }
     String line;
-    while ((line = reader.readLine()) != null && !line.isBlank()) {
+    while (lines.hasNext() && !(line = lines.next()).isBlank()) {
       into.add(line);
     }
   }

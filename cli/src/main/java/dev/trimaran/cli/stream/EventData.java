@@ -69,7 +69,7 @@ final class EventData {
   }
 
   private static List<String> lines(InputStream in) throws IOException {
-    return new TextInput(in, "standard input").lines();
+    return TextInput.lines(in, "standard input");
   }
 
   private static ByteString json(String text, String source) {

@@ -67,9 +67,7 @@ public final class Compilation {
 
   private static String explained(String messages) {
     String advice = "";
-    if (messages.contains("illegal character: '\\u0000'")) {
-      advice = "\n  next: the file seems to be in UTF-16; save it as UTF-8";
-    } else if (messages.contains("illegal character: '\\u")) {
+    if (messages.contains("illegal character: '\\u")) {
       advice =
           "\n  next: retype the marked character. Text that is copied from a web page or a PDF"
               + " often has invisible characters, non-breaking spaces or curly quotes";

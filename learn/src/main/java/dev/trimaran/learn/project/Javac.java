@@ -1,14 +1,11 @@
 package dev.trimaran.learn.project;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.base.file.TextInput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Writer;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,9 +19,9 @@ import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 
 /**
- * Runs the JDK's compiler on source files in the encodings that editors produce. The compiler alone
- * accepts only UTF-8 without a byte order mark. This class is separate from {@link Compilation}
- * because a runtime without the compiler's modules cannot load it.
+ * Runs the JDK's compiler on source files as {@link TextInput} reads them, because the compiler
+ * alone rejects a byte order mark. This class is separate from {@link Compilation} because a
+ * runtime without the compiler's modules cannot load it.
  */
 final class Javac extends ForwardingJavaFileManager<StandardJavaFileManager> {
 
@@ -64,20 +61,6 @@ final class Javac extends ForwardingJavaFileManager<StandardJavaFileManager> {
     return result;
   }
 
-  private static String decode(byte[] bytes) {
-    int mark = bytes.length < 2 ? 0 : ByteBuffer.wrap(bytes).getChar();
-    if (mark == 0xFEFF || mark == 0xFFFE) {
-      return new String(bytes, UTF_16);
-    }
-    try {
-      String text = UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-      return text.startsWith("\uFEFF") ? text.substring(1) : text;
-    } catch (CharacterCodingException ignored) {
-      // A wrong guess is harmless: no verdict depends on the accents in a comment or a message.
-      return new String(bytes, Charset.forName("windows-1252"));
-    }
-  }
-
   private static final class Source extends ForwardingJavaFileObject<JavaFileObject> {
 
     Source(JavaFileObject file) {
@@ -91,7 +74,7 @@ final class Javac extends ForwardingJavaFileManager<StandardJavaFileManager> {
     @Override
     public CharSequence getCharContent(boolean ignoreEncodingErrors) throws IOException {
       try (InputStream in = openInputStream()) {
-        return decode(in.readAllBytes());
+        return String.join("\n", TextInput.lines(in, getName()));
       }
     }
   }

@@ -145,7 +145,7 @@ public final class PemFile {
    * Reads the certificate revocation lists in a PEM or DER file, which must contain at least one.
    */
   public static List<X509CRL> revocationLists(Path file) throws IOException {
-    byte[] content = bytes(file);
+    byte[] content = TextInput.bytes(file);
     List<X509CRL> lists = new ArrayList<>();
     try {
       CertificateFactory factory = CertificateFactory.getInstance("X.509");
@@ -173,27 +173,12 @@ public final class PemFile {
     return lists;
   }
 
-  /** Returns the content of a certificate, key or CRL file without parsing it. */
-  public static byte[] bytes(Path file) throws IOException {
-    try (InputStream in = TextInput.stream(file)) {
-      byte[] content = in.readNBytes(TextInput.MAX_BYTES + 1);
-      if (content.length > TextInput.MAX_BYTES) {
-        throw new IOException(
-            file
-                + " is larger than "
-                + (TextInput.MAX_BYTES >> 20)
-                + " MiB; is it the right file?");
-      }
-      return content;
-    }
-  }
-
   private static boolean isDer(byte[] content) {
     return content.length > 1 && content[0] == DER_SEQUENCE_TAG && content[1] < 0;
   }
 
   private static List<Block> blocks(Path file) throws IOException {
-    byte[] content = bytes(file);
+    byte[] content = TextInput.bytes(file);
     if (isDer(content)) {
       throw new IOException(
           "%s is binary (DER or PKCS #12), not PEM; convert it with: openssl x509 -in %1$s, or"
@@ -201,14 +186,11 @@ public final class PemFile {
               + " openssl pkcs12 -nodes -in "
               + file);
     }
-    String text;
-    try (TextInput input = new TextInput(new ByteArrayInputStream(content), file.toString())) {
-      // Base64 decoding skips a #, so a CA that is commented out would otherwise stay trusted.
-      text =
-          input.lines().stream()
-              .filter(line -> !line.stripLeading().startsWith("#"))
-              .collect(Collectors.joining("\n"));
-    }
+    // Base64 decoding skips a #, so a CA that is commented out would otherwise stay trusted.
+    String text =
+        TextInput.decode(content, file.toString()).stream()
+            .filter(line -> !line.stripLeading().startsWith("#"))
+            .collect(Collectors.joining("\n"));
     List<Block> blocks = new ArrayList<>();
     Matcher found = BLOCK.matcher(text);
     while (found.find()) {

@@ -1,81 +1,54 @@
 package dev.trimaran.base.file;
 
-import static java.nio.charset.StandardCharsets.UTF_16BE;
+import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.BufferedInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.Closeable;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
+import java.nio.charset.CodingErrorAction;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Reads user-written text line by line. The text must be UTF-8, or UTF-16 with a byte order mark.
- * Lines may end with LF, CRLF or CR. A byte order mark is removed from the start of any line,
- * because concatenated files can contain several.
+ * Reads user-written text. The text must be UTF-8, or UTF-16 with a byte order mark. Lines may end
+ * with LF, CRLF or CR. A byte order mark is removed from the start of any line, because
+ * concatenated files can contain several.
  *
  * <p>The message of every {@link IOException} is suitable for showing to the user.
  */
-public final class TextInput implements Closeable {
+public final class TextInput {
 
   /**
    * The maximum input size, which is far larger than any handwritten file. The limit makes reading
    * fail quickly if the user passes the path of a disk device or a log file by mistake.
    */
-  static final int MAX_BYTES = 64 << 20;
+  private static final int MAX_MIB = 64;
 
-  private static final String BYTE_ORDER_MARK = "\uFEFF";
+  private TextInput() {}
 
-  private final InputStream in;
-  private final String name;
-  private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-  private boolean started;
-  private boolean isUtf16;
-  private boolean isLittleEndian;
-  private int line;
-  private int totalBytes;
-  private boolean afterCarriageReturn;
-
-  /**
-   * Creates a reader for a stream.
-   *
-   * @param name the name of the input in error messages
-   */
-  public TextInput(InputStream in, String name) {
-    this.in = in instanceof BufferedInputStream ? in : new BufferedInputStream(in);
-    this.name = name;
-  }
-
-  /**
-   * Opens a file.
-   *
-   * @throws FileNotFoundException if the file does not exist
-   */
-  public static TextInput open(Path file) throws IOException {
-    return new TextInput(new BufferedInputStream(stream(file)), file.toString());
+  /** Returns the text of a file, with lines separated by LF, and without trailing blank lines. */
+  public static String read(Path file) throws IOException {
+    return String.join("\n", lines(file));
   }
 
   /** Returns the lines of a file, without trailing blank lines. */
   public static List<String> lines(Path file) throws IOException {
-    try (TextInput text = open(file)) {
-      return text.lines();
-    }
+    return withoutTrailingBlanks(decode(bytes(file), file.toString()));
   }
 
-  /** Returns the text of a file, with lines separated by LF. */
-  public static String read(Path file) throws IOException {
-    return String.join("\n", lines(file));
+  /**
+   * Returns the lines of a stream, without trailing blank lines.
+   *
+   * @param name the name of the input in error messages
+   */
+  public static List<String> lines(InputStream in, String name) throws IOException {
+    return withoutTrailingBlanks(decode(bytes(in, name), name));
   }
 
   /**
@@ -91,12 +64,29 @@ public final class TextInput implements Closeable {
     throw new IOException(file + " contains no password: the file is blank");
   }
 
-  /** Returns the remaining lines, without trailing blank lines. */
-  public List<String> lines() throws IOException {
-    List<String> lines = new ArrayList<>();
-    for (String next = readLine(); next != null; next = readLine()) {
-      lines.add(next);
+  /** Returns all lines of a text, including trailing blank lines. */
+  public static List<String> decode(byte[] bytes, String name) throws IOException {
+    int mark = bytes.length < 2 ? 0 : ByteBuffer.wrap(bytes).getChar();
+    // Invalid bytes become NUL, which no text contains, so that the error can name their line.
+    String text =
+        (mark == 0xFEFF || mark == 0xFFFE ? UTF_16 : UTF_8)
+            .newDecoder()
+            .onMalformedInput(CodingErrorAction.REPLACE)
+            .replaceWith("\0")
+            .decode(ByteBuffer.wrap(bytes))
+            .toString();
+    int invalid = text.indexOf('\0');
+    if (invalid >= 0) {
+      throw new IOException(
+          ("line %s of %s is not UTF-8 text (Windows-1252, UTF-16 without a byte order mark, or a"
+                  + " binary file?); save it as UTF-8")
+              .formatted(text.substring(0, invalid + 1).lines().count(), name));
     }
+    return text.lines().map(line -> line.startsWith("\uFEFF") ? line.substring(1) : line).toList();
+  }
+
+  private static List<String> withoutTrailingBlanks(List<String> all) {
+    List<String> lines = new ArrayList<>(all);
     while (!lines.isEmpty() && lines.getLast().isBlank()) {
       lines.removeLast();
     }
@@ -104,111 +94,30 @@ public final class TextInput implements Closeable {
   }
 
   /**
-   * Returns the next line without its terminator, or null at the end of the input. Does not read
-   * beyond the line.
+   * Returns the content of a file. Failures are translated into readable messages, because file
+   * system exceptions often contain only the path.
+   *
+   * @throws FileNotFoundException if the file does not exist
    */
-  public @Nullable String readLine() throws IOException {
-    int next = readCodeUnit();
-    if (next == '\n' && afterCarriageReturn) {
-      next = readCodeUnit();
-    }
-    if (next < 0) {
-      return null;
-    }
-    line++;
-    bytes.reset();
-    for (; next >= 0 && next != '\n' && next != '\r'; next = readCodeUnit()) {
-      if (next == 0) {
-        throw unreadable(
-            "has a NUL character: the file is binary, or UTF-16 without a byte order mark");
-      }
-      if (isUtf16) {
-        bytes.write(next >> 8);
-      }
-      bytes.write(next);
-    }
-    afterCarriageReturn = next == '\r';
-    return decodeLine();
-  }
-
-  private String decodeLine() throws IOException {
-    try {
-      String text =
-          (isUtf16 ? UTF_16BE : UTF_8)
-              .newDecoder()
-              .decode(ByteBuffer.wrap(bytes.toByteArray()))
-              .toString();
-      return text.startsWith(BYTE_ORDER_MARK) ? text.substring(BYTE_ORDER_MARK.length()) : text;
-    } catch (CharacterCodingException e) {
-      throw unreadable(
-          isUtf16
-              ? "is not UTF-16, although the file has a UTF-16 byte order mark"
-              : "is not UTF-8 (another encoding, such as Windows-1252?)");
-    }
-  }
-
-  /** Reads one UTF-8 byte or one UTF-16 code unit. Returns -1 at the end of the input. */
-  private int readCodeUnit() throws IOException {
-    int first = countByte(in.read());
-    if (!started) {
-      started = true;
-      if (first == 0xFE || first == 0xFF) {
-        if (first + countByte(in.read()) != 0xFE + 0xFF) {
-          line = 1;
-          throw unreadable("is not UTF-8 (another encoding, or a binary file?)");
-        }
-        isUtf16 = true;
-        isLittleEndian = first == 0xFF;
-        return readCodeUnit();
-      }
-    }
-    if (!isUtf16 || first < 0) {
-      return first;
-    }
-    int second = countByte(in.read());
-    if (second < 0) {
-      throw unreadable("ends in the middle of a UTF-16 character");
-    }
-    return isLittleEndian ? second << 8 | first : first << 8 | second;
-  }
-
-  private int countByte(int next) throws IOException {
-    if (next >= 0 && ++totalBytes > MAX_BYTES) {
-      throw new IOException(
-          String.format(
-              Locale.ROOT,
-              "%s is larger than %d MiB; is it the right file?",
-              name,
-              MAX_BYTES >> 20));
-    }
-    return next;
-  }
-
-  private IOException unreadable(String problem) {
-    return new IOException(
-        String.format(Locale.ROOT, "line %d of %s %s; save it as UTF-8", line, name, problem));
-  }
-
-  /**
-   * Opens a file. Failures are translated into readable messages, because file system exceptions
-   * often contain only the path.
-   */
-  static InputStream stream(Path file) throws IOException {
+  public static byte[] bytes(Path file) throws IOException {
     if (Files.isDirectory(file)) {
       throw new IOException(file + " is a directory, not a file");
     }
-    try {
-      return Files.newInputStream(file);
-    } catch (NoSuchFileException e) {
+    try (InputStream in = Files.newInputStream(file)) {
+      return bytes(in, file.toString());
+    } catch (NoSuchFileException _) {
       throw new FileNotFoundException("there is no file " + file);
-    } catch (AccessDeniedException e) {
+    } catch (AccessDeniedException _) {
       throw new IOException(
           "this user may not read %s; change its owner or its permissions".formatted(file));
     }
   }
 
-  @Override
-  public void close() throws IOException {
-    in.close();
+  private static byte[] bytes(InputStream in, String name) throws IOException {
+    byte[] content = in.readNBytes((MAX_MIB << 20) + 1);
+    if (content.length > MAX_MIB << 20) {
+      throw new IOException(name + " is larger than " + MAX_MIB + " MiB; is it the right file?");
+    }
+    return content;
   }
 }

@@ -1,9 +1,8 @@
 /**
- * Readers for user-supplied input. {@link dev.trimaran.base.file.TextInput} reads text files in the
- * encodings that editors, Windows tools and spreadsheets produce. {@link
- * dev.trimaran.base.file.PemFile} reads certificates and keys written by OpenSSL. {@link
- * dev.trimaran.base.file.CommandLineText} reads command-line arguments in any locale. Error
- * messages give the location, the cause and a remedy.
+ * Readers for user-supplied input. {@link dev.trimaran.base.file.TextInput} reads text files.
+ * {@link dev.trimaran.base.file.PemFile} reads certificates and keys written by OpenSSL. {@link
+ * dev.trimaran.base.file.CommandLineText} checks command-line arguments. Error messages give the
+ * location, the cause and a remedy.
  *
  * <p>{@link dev.trimaran.base.file.DurableFiles} writes files atomically and durably.
  */

@@ -1,7 +1,7 @@
 package dev.trimaran.base.tls;
 
 import dev.trimaran.base.codec.Digests;
-import dev.trimaran.base.file.PemFile;
+import dev.trimaran.base.file.TextInput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,7 +62,7 @@ record Sources(
         throw new IOException(
             file + " is a pipe or device, which cannot be read twice; use a regular file");
       }
-      hashes.append(Digests.sha256Hex(PemFile.bytes(file)));
+      hashes.append(Digests.sha256Hex(TextInput.bytes(file)));
     }
     return hashes.toString();
   }

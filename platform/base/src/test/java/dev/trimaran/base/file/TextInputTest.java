@@ -63,11 +63,16 @@ class TextInputTest {
   void reportsInvalidEncodingWithTheLineNumberAndAdvice() {
     refused("a\nprix = 3 é".getBytes(ISO_8859_1), "line 2 of X is not UTF-8", "save it as UTF-8");
     refused("a\nb\n€".getBytes(Charset.forName("windows-1252")), "line 3 of X is not UTF-8");
-    refused("text".getBytes(UTF_16LE), "line 1 of X has a NUL character");
-    refused(new byte[] {(byte) 0xFF, (byte) 0xFE, 'a'}, "ends in the middle of a UTF-16 character");
-    refused(new byte[] {(byte) 0xFF, (byte) 0xD8, 0, 0}, "line 1 of X is not UTF-8");
-    refused(
-        new byte[] {(byte) 0xFF, (byte) 0xFE, 0, (byte) 0xDC, 'a', 0}, "line 1 of X is not UTF-16");
+    refused("text".getBytes(UTF_16LE), "line 1 of X", "UTF-16 without a byte order mark");
+    refused("a\r\n\r\né".getBytes(ISO_8859_1), "line 3 of X");
+    refused("ÿa".getBytes(ISO_8859_1), "line 1 of X");
+    refused(new byte[] {(byte) 0xFF, (byte) 0xFE, 'a'}, "line 1 of X");
+    refused(new byte[] {(byte) 0xFF, (byte) 0xFE, 0, (byte) 0xDC, 'a', 0}, "line 1 of X");
+  }
+
+  @Test
+  void preservesAReplacementCharacterThatTheTextContains() throws IOException {
+    assertThat(lines("a\uFFFD".getBytes(UTF_8))).containsExactly("a\uFFFD");
   }
 
   @Test
@@ -88,34 +93,12 @@ class TextInputTest {
             return 'a';
           }
         };
-    assertThatThrownBy(() -> new TextInput(endless, "X").lines())
+    assertThatThrownBy(() -> TextInput.lines(endless, "X"))
         .hasMessage("X is larger than 64 MiB; is it the right file?");
   }
 
-  @Test
-  void readLineReturnsWithoutWaitingForFurtherInput() throws IOException {
-    var typed =
-        new InputStream() {
-          private final byte[] line = "get a\r".getBytes(UTF_8);
-          private int next;
-
-          @Override
-          public int read() {
-            assertThat(next).as("nothing is read beyond the line").isLessThan(line.length);
-            return line[next++];
-          }
-
-          @Override
-          public int read(byte[] into, int from, int length) {
-            into[from] = (byte) read();
-            return 1;
-          }
-        };
-    assertThat(new TextInput(typed, "X").readLine()).isEqualTo("get a");
-  }
-
   private static List<String> lines(byte[] bytes) throws IOException {
-    return new TextInput(new ByteArrayInputStream(bytes), "X").lines();
+    return TextInput.lines(new ByteArrayInputStream(bytes), "X");
   }
 
   private static void refused(byte[] bytes, String... words) {

@@ -45,8 +45,8 @@ public record SavedFlags(ServerFlags shared, Map<String, ServerFlags> nodes) {
       return fallback;
     }
     List<String> words = new ArrayList<>();
-    try (TextInput text = TextInput.open(file)) {
-      for (String line = text.readLine(); line != null; line = text.readLine()) {
+    try {
+      for (String line : TextInput.decode(TextInput.bytes(file), file.toString())) {
         // Release 0.3.0 wrote each value on a line of its own, even an empty value.
         if (!line.isBlank()
             || (!words.isEmpty() && AWAITS_VALUE.matcher(words.getLast()).matches())) {

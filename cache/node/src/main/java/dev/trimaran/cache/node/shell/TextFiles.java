@@ -56,8 +56,9 @@ final class TextFiles {
     if (bytes == null) {
       return null;
     }
-    try (TextInput text = new TextInput(new ByteArrayInputStream(bytes), disk.describe(name))) {
-      return String.join("\n", text.lines());
+    try {
+      return String.join(
+          "\n", TextInput.lines(new ByteArrayInputStream(bytes), disk.describe(name)));
     } catch (IOException e) {
       throw new CommandException("ERR " + e.getMessage());
     }
