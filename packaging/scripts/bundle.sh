@@ -70,12 +70,8 @@ check_publisher() {
 }
 
 add_artifacts() {
-  for pom in pom.xml packaging/bom/pom.xml packaging/relocations/pom.xml; do
-    add_pom "$pom"
-  done
-  for pom in packaging/relocations/*.xml; do
-    ! is_library "trimaran-$(artifact_of "$pom")" || add_pom "$pom"
-  done
+  add_pom pom.xml
+  add_pom packaging/bom/pom.xml
   sed -n 's#.*<module>\(.*\)</module>#\1#p' pom.xml | while read -r module; do
     ! is_library "$(artifact_of "$module/pom.xml")" || add_library "$module"
   done
