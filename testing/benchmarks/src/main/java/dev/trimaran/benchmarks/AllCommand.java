@@ -23,7 +23,6 @@ import dev.trimaran.benchmarks.library.RaftCommand;
 import dev.trimaran.benchmarks.library.SpringCommand;
 import dev.trimaran.benchmarks.library.SpringServerCommand;
 import dev.trimaran.benchmarks.projections.ProjectionsCommand;
-import dev.trimaran.benchmarks.report.Results;
 import dev.trimaran.benchmarks.report.SuiteResult;
 import dev.trimaran.benchmarks.startup.FirstLockCommand;
 import dev.trimaran.benchmarks.startup.IdleCommand;
@@ -268,7 +267,7 @@ final class AllCommand implements Callable<Integer> {
         suites.add(command.suite(preset.name()));
       }
     }
-    return options.run(suites, spec.commandLine(), Results::document);
+    return options.run(suites, spec.commandLine());
   }
 
   static void requireKnown(String kind, List<String> given, List<String> known) {

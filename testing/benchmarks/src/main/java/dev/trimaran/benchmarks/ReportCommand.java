@@ -36,7 +36,7 @@ final class ReportCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     Results results = Results.read(files);
-    report.print(results, results.document(), spec.commandLine().getOut());
+    report.print(results, spec.commandLine().getOut());
     return 0;
   }
 }

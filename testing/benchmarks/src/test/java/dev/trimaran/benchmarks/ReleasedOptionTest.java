@@ -25,7 +25,7 @@ class ReleasedOptionTest {
       strings = {
         "all --suites=events-postgres",
         "events --against=trimaran-postgres,postgres",
-        "events --rivals=trimaran-postgres",
+        "events --against=trimaran-postgres,trimaran-postgres",
         "toolkit",
         "workers"
       })

@@ -3,7 +3,6 @@ package dev.trimaran.benchmarks.events;
 import dev.trimaran.base.Checks;
 import dev.trimaran.benchmarks.harness.Contender;
 import dev.trimaran.benchmarks.harness.Durations;
-import dev.trimaran.benchmarks.harness.JsonOutput;
 import dev.trimaran.benchmarks.harness.Reading;
 import dev.trimaran.benchmarks.harness.Schedule;
 import dev.trimaran.benchmarks.harness.ScheduleOptions;
@@ -17,7 +16,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -220,27 +218,6 @@ public final class EventsCommand extends SuiteCommand {
             + " Throughput counts events.",
         data().logEvents(),
         dataBytes);
-  }
-
-  @Override
-  protected Object json(JsonOutput output) {
-    List<Map<String, Object>> cells = output.cells();
-    cells.forEach(cell -> cell.put("eventsPerSecond", cell.getOrDefault("perSecond", 0)));
-    List<String> programs =
-        output.programs().stream()
-            .map(each -> each.get("name") + ": " + each.get("version"))
-            .toList();
-    return output
-        .plan("seconds", schedule().window())
-        .plan("settleSeconds", schedule().first() / workloads().size())
-        .plan("warmUpSeconds", ramp)
-        .plan("only", only)
-        .plan("writers", writers)
-        .plan("dataBytes", dataBytes)
-        .plan("logEvents", data().logEvents())
-        .put("rivals", programs)
-        .put("cells", cells)
-        .document();
   }
 
   /** The earlier release runs in the same setup as the program that it is compared with. */

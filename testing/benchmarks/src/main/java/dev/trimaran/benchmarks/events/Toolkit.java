@@ -84,7 +84,9 @@ public interface Toolkit {
           .newInstance();
     } catch (ReflectiveOperationException | LinkageError e) {
       throw new IOException(
-          "cannot load the release's event log for PostgreSQL (" + e + "); specify 0.4.0 or later",
+          "cannot load the release's event log for PostgreSQL ("
+              + e
+              + "); specify the last release",
           e);
     }
   }

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
-/** The benchmarks' calls of the toolkit. This class must link against every release since 0.4.0. */
+/** The benchmarks' calls of the toolkit. This class must link against the last release too. */
 public final class ToolkitCalls implements Toolkit {
 
   private static final int ORDERS_PER_APPEND = 100;

@@ -36,15 +36,11 @@ public final class ReportOptions {
       description = "Write a chart of the ratios as SVG.")
   private @Nullable Path chart;
 
-  /**
-   * Prints the results and writes the chart.
-   *
-   * @param document the JSON form of the results
-   */
-  public void print(Results results, Object document, PrintWriter out) throws IOException {
+  /** Prints the results and writes the chart. */
+  public void print(Results results, PrintWriter out) throws IOException {
     out.print(
         format == Format.json
-            ? Results.json(document)
+            ? Results.json(results.document())
             : Report.of(results, format == Format.markdown, hasDetails));
     out.flush();
     if (chart != null) {

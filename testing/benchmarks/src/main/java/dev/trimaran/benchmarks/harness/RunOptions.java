@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
@@ -24,7 +23,7 @@ public final class RunOptions {
       split = ",",
       description =
           "Comma-separated list of the programs to compare Trimaran with (default: the installed"
-              + " competitors). The name trimaran alone compares two identical servers, which shows"
+              + " competitors), or none. The name trimaran alone compares two identical servers, which shows"
               + " the random variation. In a longer list, a leading variant of Trimaran is the"
               + " subject of the comparison.")
   List<String> against = List.of();
@@ -91,13 +90,8 @@ public final class RunOptions {
     return isQuick;
   }
 
-  /**
-   * Runs the suites, prints the report, and returns the exit code.
-   *
-   * @param document converts the results to their JSON form
-   */
-  public int run(List<Suite> suites, CommandLine line, Function<Results, Object> document)
-      throws IOException, InterruptedException {
+  /** Runs the suites, prints the report, and returns the exit code. */
+  public int run(List<Suite> suites, CommandLine line) throws IOException, InterruptedException {
     Checks.argument(!continues || file != null, "--continue requires --save FILE");
     Consumer<String> progress =
         text -> {
@@ -119,7 +113,7 @@ public final class RunOptions {
       runner.keepSavedSuites();
     }
     Results results = runner.run(suites);
-    report.print(results, document.apply(results), line.getOut());
+    report.print(results, line.getOut());
     return results.hasFailures() ? 1 : 0;
   }
 }

@@ -15,7 +15,6 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** A subcommand that defines one suite: its options, its rows and its programs. */
@@ -23,13 +22,10 @@ public abstract class SuiteCommand implements Callable<Integer> {
 
   protected static final String TRIMARAN = "trimaran";
   protected static final String RELEASED = SuiteResult.RELEASED;
+  private static final String NOBODY = "none";
 
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private final RunOptions options = new RunOptions();
-
-  /** The released predecessor of {@code --against}, which lists the subject as well. */
-  @Option(names = "--rivals", split = ",", hidden = true)
-  private List<String> exactly = List.of();
 
   /** Returns the names of all programs that the suite can run. */
   public abstract List<String> programs();
@@ -66,11 +62,6 @@ public abstract class SuiteCommand implements Callable<Integer> {
 
   protected Schedule schedule() {
     return Schedule.NONE;
-  }
-
-  /** Returns the value that {@code -o json} prints. */
-  protected Object json(JsonOutput output) {
-    return output.put("cells", output.cells()).document();
   }
 
   protected final boolean isQuick() {
@@ -110,7 +101,7 @@ public abstract class SuiteCommand implements Callable<Integer> {
     requireRange("--rounds", List.of(rounds), 1, Integer.MAX_VALUE);
     List<Row> rows = rows().stream().distinct().toList();
     Schedule schedule = schedule();
-    boolean isChosen = !exactly.isEmpty() || !options.against.isEmpty();
+    boolean isChosen = !options.against.isEmpty();
     Map<String, Contender> contenders = new LinkedHashMap<>();
     List<String> notes = new ArrayList<>();
     List<String> names = names();
@@ -138,15 +129,13 @@ public abstract class SuiteCommand implements Callable<Integer> {
    * a competitor runs next to both versions.
    */
   protected final List<String> names() {
-    Checks.argument(
-        exactly.isEmpty() || options.against.isEmpty(),
-        "specify either --against or --rivals, not both");
-    List<String> names = new ArrayList<>(exactly);
-    if (names.isEmpty()) {
-      names.addAll(options.against.isEmpty() ? competitors() : options.against);
-      if (names.size() < 2 || !names.getFirst().startsWith(TRIMARAN)) {
-        names.addFirst(TRIMARAN);
-      }
+    List<String> names =
+        new ArrayList<>(options.against.isEmpty() ? competitors() : options.against);
+    if (names.equals(List.of(NOBODY))) {
+      names.clear();
+    }
+    if (names.size() < 2 || !names.getFirst().startsWith(TRIMARAN)) {
+      names.addFirst(TRIMARAN);
     }
     if (!options.released.isEmpty() && !names.contains(RELEASED)) {
       names.add(RELEASED);
@@ -156,8 +145,6 @@ public abstract class SuiteCommand implements Callable<Integer> {
 
   @Override
   public final Integer call() throws IOException, InterruptedException {
-    Suite suite = suite(spec.name());
-    return options.run(
-        List.of(suite), spec.commandLine(), results -> json(new JsonOutput(suite, results)));
+    return options.run(List.of(suite(spec.name())), spec.commandLine());
   }
 }

@@ -2,7 +2,6 @@ package dev.trimaran.benchmarks.kv;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.benchmarks.harness.Durations;
-import dev.trimaran.benchmarks.harness.JsonOutput;
 import dev.trimaran.benchmarks.harness.Reading;
 import dev.trimaran.benchmarks.harness.Schedule;
 import dev.trimaran.benchmarks.harness.ScheduleOptions;
@@ -23,7 +22,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -152,23 +150,6 @@ public final class KvCommand extends KvSuiteCommand {
         valueBytes,
         target.equals("all") ? "all nodes" : "the leader",
         usesTls ? ", mutual TLS" : "");
-  }
-
-  @Override
-  protected Object json(JsonOutput output) {
-    Map<String, double[]> ratios = new LinkedHashMap<>();
-    requests()
-        .forEach(
-            each -> ratios.put(each.operation() + "/" + each.clients(), output.ratios(each.row())));
-    output
-        .plan("seconds", schedule().window())
-        .plan("warmUpSeconds", Phase.COLD.end(schedule().first()))
-        .plan("clients", clients)
-        .plan("nodes", nodes)
-        .plan("keys", keys)
-        .plan("valueBytes", valueBytes)
-        .plan("target", target.toUpperCase(Locale.ROOT));
-    return super.json(output.put("rivals", output.programs()).put("ratios", ratios));
   }
 
   @Override

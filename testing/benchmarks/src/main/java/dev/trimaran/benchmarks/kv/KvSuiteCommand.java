@@ -14,7 +14,6 @@ import dev.trimaran.chaos.process.cluster.Program;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Option;
 
 /** The programs and options that the key-value suites share. */
@@ -68,11 +67,7 @@ abstract class KvSuiteCommand extends SuiteCommand {
   }
 
   private Contender contender(String version, Program program) {
-    return new Contender(
-        version,
-        !isEtcd(program),
-        turn -> measure(program, turn),
-        Map.of("command", program.command()));
+    return new Contender(version, !isEtcd(program), turn -> measure(program, turn));
   }
 
   private static boolean isEtcd(Program program) {

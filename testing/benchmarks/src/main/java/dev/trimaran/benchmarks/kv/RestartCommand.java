@@ -1,6 +1,5 @@
 package dev.trimaran.benchmarks.kv;
 
-import dev.trimaran.benchmarks.harness.JsonOutput;
 import dev.trimaran.benchmarks.harness.Turn;
 import dev.trimaran.benchmarks.load.KeySpace;
 import dev.trimaran.benchmarks.load.LoadGenerator;
@@ -75,12 +74,6 @@ public final class RestartCommand extends KvSuiteCommand {
         Row.count(nodes, "node"),
         CLIENTS,
         valueBytes);
-  }
-
-  /** The released output of this command is a list, so only {@code --save} writes the document. */
-  @Override
-  protected Object json(JsonOutput output) {
-    return output.cells();
   }
 
   @Override

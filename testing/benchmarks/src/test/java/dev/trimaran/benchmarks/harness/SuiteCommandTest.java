@@ -21,7 +21,7 @@ class SuiteCommandTest {
 
   @Command(name = "fake")
   private static final class Fake extends SuiteCommand {
-    private static final Row ROW = Row.of("put", Metric.PER_SECOND).with(Map.of("clients", 1));
+    private static final Row ROW = Row.of("put", Metric.PER_SECOND);
 
     @Override
     public List<String> programs() {
@@ -67,7 +67,7 @@ class SuiteCommandTest {
     assertThat(programs("--against=etcd")).containsExactly("trimaran", "etcd");
     assertThat(programs("--against=trimaran")).containsExactly("trimaran", "trimaran-2");
     assertThat(programs("--against=trimaran3,etcd")).containsExactly("trimaran3", "etcd");
-    assertThat(programs("--rivals=etcd,etcd")).containsExactly("etcd", "etcd-2");
+    assertThat(programs("--against=none")).containsExactly("trimaran");
     assertThatThrownBy(() -> suite("--against=other")).hasMessageContaining("choose from trimaran");
   }
 
@@ -78,16 +78,15 @@ class SuiteCommandTest {
   }
 
   @Test
-  void theCellsFieldOfTheJsonOutputIsBackwardCompatible() {
+  void printsTheResultsAsJson() {
     var out = new StringWriter();
     var line =
         new CommandLine(new Fake())
             .setOut(new PrintWriter(out))
             .setErr(new PrintWriter(new StringWriter()));
 
-    assertThat(line.execute("--rivals=trimaran", "--rounds=1", "-o", "json")).isZero();
-    assertThat(JsonMapper.shared().readTree(out.toString()).path("cells").toString())
-        .isEqualTo(
-            "[{\"clients\":1,\"rival\":\"trimaran\",\"server\":\"trimaran\",\"round\":1,\"perSecond\":5}]");
+    assertThat(line.execute("--against=none", "--rounds=1", "-o", "json")).isZero();
+    assertThat(JsonMapper.shared().readTree(out.toString()).at("/suites/0/name").asString())
+        .isEqualTo("fake");
   }
 }

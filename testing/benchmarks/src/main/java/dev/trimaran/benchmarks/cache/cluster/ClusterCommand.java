@@ -6,7 +6,6 @@ import dev.trimaran.benchmarks.cache.server.CacheSuiteCommand;
 import dev.trimaran.benchmarks.cache.throughput.Shape;
 import dev.trimaran.benchmarks.cache.throughput.ThroughputRow;
 import dev.trimaran.benchmarks.harness.Durations;
-import dev.trimaran.benchmarks.harness.JsonOutput;
 import dev.trimaran.benchmarks.harness.Reading;
 import dev.trimaran.benchmarks.harness.Schedule;
 import dev.trimaran.benchmarks.harness.ScheduleOptions;
@@ -16,7 +15,6 @@ import dev.trimaran.benchmarks.report.Row;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -123,18 +121,6 @@ public final class ClusterCommand extends CacheSuiteCommand {
         + Row.count(clients, "cluster-aware connection")
         + ". At replication factor (RF) 2, Trimaran uses QUORUM writes, and the competitor's clients"
         + " send WAIT 1 after each pipeline of writes. Latency is per pipeline.";
-  }
-
-  @Override
-  protected Object json(JsonOutput output) {
-    return Shape.plan(output, Shape.all(workloads, sizes, pipelines), schedule())
-        .plan("connections", clients)
-        .plan("keys", KEYS)
-        .put("servers", output.programs())
-        .put(
-            "copies",
-            output.cells().stream().collect(Collectors.groupingBy(cell -> "" + cell.get("copies"))))
-        .document();
   }
 
   @Override

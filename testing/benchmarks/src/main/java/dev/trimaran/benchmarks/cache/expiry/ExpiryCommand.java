@@ -7,7 +7,6 @@ import dev.trimaran.benchmarks.cache.server.CacheProgram;
 import dev.trimaran.benchmarks.cache.server.CacheSuiteCommand;
 import dev.trimaran.benchmarks.cache.server.RunningCache;
 import dev.trimaran.benchmarks.harness.Durations;
-import dev.trimaran.benchmarks.harness.JsonOutput;
 import dev.trimaran.benchmarks.harness.Turn;
 import dev.trimaran.benchmarks.machine.CpuMeter;
 import dev.trimaran.benchmarks.machine.CpuReading;
@@ -110,18 +109,6 @@ public final class ExpiryCommand extends CacheSuiteCommand {
         + " s, and notifications are awaited for "
         + Spread.brief(window())
         + " s more.";
-  }
-
-  @Override
-  protected Object json(JsonOutput output) {
-    return output
-        .plan("others", counts())
-        .plan("probes", probes)
-        .plan("spreadSeconds", spread)
-        .plan("windowSeconds", window())
-        .put("servers", output.programs())
-        .put("lags", output.cells())
-        .document();
   }
 
   @Override

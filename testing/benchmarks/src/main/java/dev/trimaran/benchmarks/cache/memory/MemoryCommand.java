@@ -6,7 +6,6 @@ import dev.trimaran.benchmarks.cache.server.CacheProgram;
 import dev.trimaran.benchmarks.cache.server.CacheSuiteCommand;
 import dev.trimaran.benchmarks.cache.server.RunningCache;
 import dev.trimaran.benchmarks.harness.Durations;
-import dev.trimaran.benchmarks.harness.JsonOutput;
 import dev.trimaran.benchmarks.harness.Turn;
 import dev.trimaran.benchmarks.machine.CpuMeter;
 import dev.trimaran.benchmarks.machine.CpuReading;
@@ -115,18 +114,6 @@ public final class MemoryCommand extends CacheSuiteCommand {
             + " of the resident memory, measured after %d s of idle time.",
         valueBytes,
         SETTLE_TIME.toSeconds() + restSeconds);
-  }
-
-  @Override
-  protected Object json(JsonOutput output) {
-    return output
-        .plan("entries", shapes().stream().map(Entries::count).distinct().toList())
-        .plan("timeToLive", ttls)
-        .plan("valueBytes", valueBytes)
-        .plan("restSeconds", restSeconds)
-        .put("servers", output.programs())
-        .put("footprints", output.cells())
-        .document();
   }
 
   @Override

@@ -6,8 +6,6 @@ import dev.trimaran.benchmarks.harness.Turn;
 import dev.trimaran.benchmarks.process.Executables;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
@@ -94,15 +92,6 @@ public abstract class CacheSuiteCommand extends SuiteCommand {
           default -> CacheProgram.trimaran(launcher(name));
         };
     boolean hasJit = !program.isRedis() && !name.equals(MEMCACHED);
-    Map<String, Object> details =
-        Map.of(
-            "version",
-            program.version(),
-            "protocol",
-            program.protocol(),
-            "command",
-            program.command().command());
-    return new Contender(
-        program.describe(), hasJit, turn -> measure(program, turn), new TreeMap<>(details));
+    return new Contender(program.describe(), hasJit, turn -> measure(program, turn));
   }
 }

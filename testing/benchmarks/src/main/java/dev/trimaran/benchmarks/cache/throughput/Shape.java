@@ -1,7 +1,5 @@
 package dev.trimaran.benchmarks.cache.throughput;
 
-import dev.trimaran.benchmarks.harness.JsonOutput;
-import dev.trimaran.benchmarks.harness.Schedule;
 import dev.trimaran.benchmarks.report.Metric;
 import dev.trimaran.benchmarks.report.Row;
 import java.util.ArrayList;
@@ -28,19 +26,6 @@ public record Shape(ThroughputRow row, int valueBytes, int pipeline) {
       }
     }
     return shapes;
-  }
-
-  /** Adds the shapes and the schedule to the plan in the JSON output. */
-  public static JsonOutput plan(JsonOutput output, List<Shape> shapes, Schedule schedule) {
-    return output
-        .plan("seconds", schedule.window())
-        .plan("startSeconds", schedule.first())
-        .plan("warmUpSeconds", schedule.ramp())
-        .plan("rows", shapes.stream().map(Shape::row).distinct().toList())
-        .plan("pipelines", shapes.stream().map(Shape::pipeline).distinct().toList())
-        .plan(
-            "sizes",
-            shapes.stream().map(Shape::valueBytes).filter(size -> size > 0).distinct().toList());
   }
 
   /** Returns the report's row, with a suffix after its name. */

@@ -8,7 +8,6 @@ import dev.trimaran.benchmarks.cache.server.CacheSuiteCommand;
 import dev.trimaran.benchmarks.cache.server.RunningCache;
 import dev.trimaran.benchmarks.harness.Contender;
 import dev.trimaran.benchmarks.harness.Durations;
-import dev.trimaran.benchmarks.harness.JsonOutput;
 import dev.trimaran.benchmarks.harness.Schedule;
 import dev.trimaran.benchmarks.harness.ScheduleOptions;
 import dev.trimaran.benchmarks.harness.Turn;
@@ -179,12 +178,6 @@ public final class ThroughputCommand extends CacheSuiteCommand {
         Row.count(clients, "connection"),
         Row.count(keys, "key"),
         SMALL_VALUE_BYTES);
-  }
-
-  @Override
-  protected Object json(JsonOutput output) {
-    Shape.plan(output, shapes(), schedule()).plan("connections", clients).plan("keys", keys);
-    return super.json(output.put("servers", output.programs()));
   }
 
   @Override
