@@ -5,7 +5,7 @@ import globals from "globals";
 import typescript from "typescript-eslint";
 import noCycles from "./no-cycles.js";
 
-/** The files of release 0.2.0, which predate the linter. Remove a file once it passes; never add one. */
+/** The files that predate the linter. Remove a file once it passes; never add one. */
 const EXEMPT = [
   "src/App.svelte",
   "src/api/connection.ts",

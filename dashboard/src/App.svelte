@@ -1,7 +1,6 @@
 <script lang="ts">
   import { STATUSES } from "./api/verdict";
   import { health } from "./health.svelte";
-  import { followOldLink } from "./data/links";
   import { page } from "./page.svelte";
   import Form from "./parts/Form.svelte";
   import Help from "./parts/Help.svelte";
@@ -58,8 +57,6 @@
     event.preventDefault();
     action();
   }
-
-  $effect.pre(followOldLink);
 
   function logIn({ password }: Record<string, string>) {
     sessionStorage.setItem("password", password);

@@ -68,8 +68,6 @@ class Page {
     return this.tracing.filter((node) => lagging.includes(node));
   });
 
-  /** Whether the serving node runs a release that does not report the age of its data. */
-  readonly isUnmeasured = $derived(this.hello !== undefined && !this.hello.file && this.freshness.isUnmeasured);
   readonly feedAgeMs = $derived(this.hello?.file ? 0 : this.freshness.feedAgeMs(this.now));
   readonly isCurrent = $derived(this.feedAgeMs <= STALE_MS);
 
@@ -88,7 +86,6 @@ class Page {
   readonly caveat = $derived.by(() => {
     const [own, all] = [this.hello?.node, Object.keys(this.hello?.nodes ?? {}).length];
     if (this.hello?.file || this.needsPassword) return "";
-    if (this.isUnmeasured) return `${own} runs an older release. Reload the page from ${own} to see current data.`;
     if (!Number.isFinite(this.feedAgeMs)) return "Waiting for current data …";
     if (!this.isCurrent) return `Not live: this page was last updated ${ago(this.feedAgeMs)}.`;
     const reached = all - this.missing.length;

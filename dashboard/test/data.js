@@ -176,17 +176,6 @@ async function events(page, writes) {
   assert.deepEqual(writes, [{ route: "stream/delete", stream: "order-1" }]);
 }
 
-async function oldLinksAndNodes(page, _, cluster) {
-  const links = { "cluster?prefix=item/": "item/24", "cache?key=user:1": "Hash, 2 fields", "events?position=0": "id0", "events?stream=order-1": "Delete stream", "events?at=5": "Last revision" };
-  for (const [hash, part] of Object.entries(links)) {
-    await go(page, hash);
-    await until(hash, async () => page.url().includes("#/data") && (await page.innerText("main")).toLowerCase().includes(part.toLowerCase()));
-  }
-  cluster.nodes.n1.answers["data/keys"] = { error: "not found on this node" };
-  await go(page, "data");
-  await shows(page, "a release without the data browser");
-}
-
 async function phone(page) {
   await page.setViewportSize({ width: 390, height: 800 });
   for (const [hash, table] of [["data?store=events", "Events"], ["data?store=cache", "Cache entries"], ["data?store=cache&open=log", "Elements"]]) {
@@ -229,7 +218,7 @@ export async function demoKeysAndCache(page) {
   await shows(page, "256 shards: 0 to move", "#ring");
   for (const key of ["{}x", "}{é}{", "größe:😀", "user:1"]) {
     await page.getByLabel("Find a key").fill(key);
-    const { place } = await (await fetch(new URL(`api/cache?${new URLSearchParams({ key })}`, page.url()))).json();
+    const { place } = await (await fetch(new URL(`api/data/entry?${new URLSearchParams({ key })}`, page.url()))).json();
     const expected = new RegExp(`Slot ${place[1]} [^]*Shard ${place[3]} `);
     await until(expected, async () => expected.test(await page.textContent("#key-place")));
   }
@@ -274,7 +263,6 @@ export const dataStories = Object.entries({
   "each cache type has its own table": cacheTypes,
   "cache entries are changed and deleted": cacheWrites,
   "events have times and causes, and a stream can be deleted": events,
-  "old links lead to the data browser": oldLinksAndNodes,
   "the data browser fits a phone": phone,
 }).map(([name, story], i, all) => [
   name,

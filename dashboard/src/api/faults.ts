@@ -9,7 +9,7 @@ export interface ActiveFault {
   to?: string;
   /** Whether only the messages from `node` to `to` are affected. */
   isOneWay?: boolean;
-  /** Undefined if the node runs a release that does not report it. */
+  /** Undefined if the node does not report it. */
   leftMs?: number;
 }
 

@@ -31,11 +31,7 @@ export class Freshness {
   private checkpointAt = -Infinity;
   private contacts = new Map<string, { health: string; askedAt: number; answeredAt: number }>();
 
-  /** Whether the serving node runs a release that sends no checkpoints. */
-  isUnmeasured = false;
-
   connected(hello: Hello, now: number) {
-    this.isUnmeasured = hello.now === undefined;
     this.offset = now - (hello.now ?? 0);
   }
 

@@ -5,7 +5,7 @@ export interface Counts {
   errors: number;
   /** The number of requests whose duration was measured. */
   timed: number;
-  /** A histogram: the number of requests by the upper bound of their duration in microseconds. Absent before release 0.4.0. */
+  /** A histogram: the number of requests by the upper bound of their duration in microseconds. */
   latency?: Record<string, number>;
   lookups?: Lookups;
 }

@@ -19,14 +19,3 @@ export function openLink(open: string): string {
 export function stepLink(stream: string, revision = ""): string {
   return page.link({ walk: stream, revision }, "events");
 }
-
-/** Sends the URLs of release 0.2.0, which showed data in three views, to the Data view. */
-export function followOldLink() {
-  const old = ["prefix", "key", "stream", "from", "position", "at"];
-  const [prefix, key, stream, from, position, at] = old.map((name) => page.param(name));
-  const go = (params: Record<string, string>) => page.go({ ...without([...old, ...SEARCH, ...DETAIL]), ...params }, "data");
-  if (page.view === "cluster" && prefix && page.isLive) go({ store: "kv", starts: prefix });
-  else if (page.view === "cache" && key) go({ store: "cache", open: key });
-  else if (page.view === "events" && (stream || from || position)) go({ store: "events", in: stream, cursor: from, open: position });
-  else if (page.view === "events" && at) go({ store: "events", list: "streams", cursor: at });
-}

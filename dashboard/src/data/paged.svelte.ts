@@ -67,7 +67,7 @@ export class Paged<T extends Listing<unknown>> implements Answer<T> {
         if (signal.aborted) return;
         const { message } = error as Error;
         this.isSearching = false;
-        this.error = message === NO_ROUTE ? "This node does not run this store, or runs a release without the data browser." : message;
+        this.error = message === NO_ROUTE ? "This node does not run this store." : message;
       }
       await new Promise((done) => setTimeout(done, this.error ? RETRY_MS : this.intervalMs));
     }

@@ -8,7 +8,7 @@
   import Help from "./Help.svelte";
 
   const status = $derived(STATUSES[health.headline.status]);
-  const isLoading = $derived(!Number.isFinite(page.feedAgeMs) && !page.isUnmeasured);
+  const isLoading = $derived(!Number.isFinite(page.feedAgeMs));
   const nodes = $derived(Object.keys(page.hello?.nodes ?? {}).length);
 
   const demo = $derived(page.local?.demo);

@@ -18,8 +18,7 @@
     revision: number;
     type: string;
     data: string;
-    /** Missing in the responses of release 0.2.0. */
-    createdMs?: number;
+    createdMs: number;
   }
 
   /** A projection reports every two seconds. */

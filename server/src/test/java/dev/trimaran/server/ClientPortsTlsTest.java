@@ -298,8 +298,9 @@ class ClientPortsTlsTest {
       HttpResponse<String> put = post(http, at(0) + "/v3/kv/put", "{\"key\":\"aw==\"}");
       assertThat(put.version()).isEqualTo(HttpClient.Version.HTTP_2);
       assertThat(put.body()).contains("\"revision\":\"2\"");
-      String cache = at(Port.DASHBOARD.ordinal()) + "/api/cache";
-      assertThat(post(http, cache, "{\"key\":\"k\",\"value\":\"v\"}").body()).contains("OK");
+      String cache = at(Port.DASHBOARD.ordinal()) + "/api/data/entry";
+      assertThat(post(http, cache, "{\"key\":\"k\",\"type\":\"string\",\"create\":\"1\",\"value\":\"v\"}").body())
+          .contains("Written");
 
       // Two seeds make the client use gossip. The server sends a long read in batches.
       var client = KurrentDBClient.create(KurrentDBConnectionString.parseOrThrow(events));
@@ -324,7 +325,7 @@ class ClientPortsTlsTest {
     String dashboard = "http://" + at(Port.DASHBOARD.ordinal());
     try (var unused = startReady(config("--dashboard-listen=" + dashboard))) {
       for (String path :
-          List.of("keys", "ring", "streams", "data/keys", "data/entries", "data/events")) {
+          List.of("ring", "data/streams", "data/keys", "data/entries", "data/events")) {
         assertThat(healthCheck(dashboard + "/api/" + path)).contains("403");
       }
     }

@@ -107,14 +107,14 @@ class DashboardAnswersTest {
       node.ready().join();
       kv.put(PutRequest.newBuilder().setKey(ByteString.fromHex("61ff01")).build()).join();
       kv.put(PutRequest.newBuilder().setKey(ByteString.fromHex("ff")).build()).join();
-      assertThat(first("keys", unused -> true).get("count").asInt()).isEqualTo(2);
-      assertThat(first("keys?prefix=a", unused -> true).findValuesAsString("key"))
-          .containsExactly("a\\xff\u0001");
+      assertThat(first("data/keys", unused -> true).get("total").asInt()).isEqualTo(2);
+      assertThat(first("data/keys?prefix=a", unused -> true).findValuesAsString("key"))
+          .containsExactly("a\\xff\\x01");
 
-      cache.set("long", "x".repeat(20_000));
-      JsonNode found = first("cache?key=long", unused -> true);
-      assertThat(found.get("length").asInt()).isEqualTo(20_000);
-      assertThat(found.get("value").asString()).hasSize(found.get("maxShown").asInt());
+      cache.set("long", "x".repeat(2_000_000));
+      JsonNode found = first("data/entry?key=long", unused -> true);
+      assertThat(found.at("/value/size").asInt()).isEqualTo(2_000_000);
+      assertThat(found.at("/value/truncated").asBoolean()).isTrue();
     }
   }
 }

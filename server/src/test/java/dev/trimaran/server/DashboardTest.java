@@ -62,16 +62,17 @@ class DashboardTest {
     try (var node = InProcessCluster.launch(config(Map.of(), "--trace-file=" + file))) {
       node.ready().join();
       String put = "{\"key\":\"grün\",\"value\":\"v\"}";
-      assertThat(ask("POST /api/keys", put, "Origin: http://example.org")).contains(" 403 ");
-      assertThat(ask("POST /api/keys", put, "Host: example.org")).contains(" 403 ");
-      assertThat(ask("GET /api/keys", "")).contains("\"count\":0");
-      assertThat(ask("POST /api/keys", put, "Origin: http://localhost:" + port)).contains(" 200 ");
-      assertThat(ask("GET /api/keys?prefix=gr%C3%BC", "")).contains("\"key\":\"grün\"");
+      assertThat(ask("POST /api/data/key", put, "Origin: http://example.org")).contains(" 403 ");
+      assertThat(ask("POST /api/data/key", put, "Host: example.org")).contains(" 403 ");
+      assertThat(ask("GET /api/data/keys", "")).contains("\"total\":0");
+      assertThat(ask("POST /api/data/key", put, "Origin: http://localhost:" + port))
+          .contains(" 200 ");
+      assertThat(ask("GET /api/data/keys?prefix=gr%C3%BC", "")).contains("\"key\":\"grün\"");
 
       assertThat(ask("GET /", "")).contains("<title>Trimaran", "default-src 'none'");
       assertThat(ask("GET /../Page.class", "")).contains(" 404 ");
-      assertThat(ask("POST /api/keys", "{")).contains(" 400 ");
-      assertThat(ask("POST /api/keys", "x".repeat((1 << 20) + 1))).contains(" 413 ");
+      assertThat(ask("POST /api/data/key", "{")).contains(" 400 ");
+      assertThat(ask("POST /api/data/key", "x".repeat((1 << 20) + 1))).contains(" 413 ");
       assertThat(ask("POST /api/links", "{}")).as("no faults without --chaos").contains(" 404 ");
       assertThat(ask("GET /api/node", "")).contains("\"role\":\"leader\"", "\"kind\":\"figures\"");
     }
@@ -81,20 +82,21 @@ class DashboardTest {
   @Test
   void theDashboardDoesNotBypassCacheAuthentication() throws IOException {
     Map<String, String> secrets = new HashMap<>(Map.of("TRIMARAN_CACHE_PASSWORD", "of the cache"));
-    String set = "{\"key\":\"k\",\"value\":\"v\"}";
+    String set = "{\"key\":\"k\",\"type\":\"string\",\"create\":\"1\",\"value\":\"v\"}";
     try (var unused = InProcessCluster.launch(config(secrets, "--roles=cache"))) {
-      assertThat(ask("POST /api/cache", set)).contains(" 403 ", "--dashboard-password-file");
+      assertThat(ask("POST /api/data/entry", set)).contains(" 403 ", "--dashboard-password-file");
     }
     secrets.put("TRIMARAN_DASHBOARD_PASSWORD", "sesame");
     try (var unused = InProcessCluster.launch(config(secrets, "--roles=cache"))) {
-      assertThat(ask("POST /api/cache", set)).contains(" 401 ");
+      assertThat(ask("POST /api/data/entry", set)).contains(" 401 ");
       for (String wrong : List.of("Ondyb25n", "c2VzYW1l", "c2VzYW1lOg==", "?")) {
         assertThat(ask("GET /api/feed", "", "Authorization: Basic " + wrong)).contains(" 401 ");
       }
-      assertThat(ask("POST /api/cache", set, "Authorization: Basic YWRtaW46c2VzYW1l"))
+      assertThat(ask("POST /api/data/entry", set, "Authorization: Basic YWRtaW46c2VzYW1l"))
           .as("admin:sesame")
-          .contains("OK\"");
-      assertThat(ask("POST /api/cache", set, "Authorization: Basic OnNlc2FtZQ==")).contains("OK\"");
+          .contains("Written");
+      assertThat(ask("POST /api/data/entry", set.replace("\"k\"", "\"other\""), "Authorization: Basic OnNlc2FtZQ=="))
+          .contains("Written");
     }
   }
 

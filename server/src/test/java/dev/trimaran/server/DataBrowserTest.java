@@ -480,7 +480,7 @@ class DataBrowserTest {
       var appends =
           CompletableFuture.runAsync(() -> appendBatches(address), Thread::startVirtualThread);
       do {
-        for (String route : List.of("events", "streams", "data/events", "data/stream")) {
+        for (String route : List.of("events", "data/streams", "data/events", "data/stream")) {
           Response response = http(other, "GET /api/" + route + "?stream=absent", "", "");
           assertThat(response.status()).as("%s: %s", route, response.body()).isEqualTo(200);
         }

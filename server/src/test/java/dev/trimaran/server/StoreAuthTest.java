@@ -237,8 +237,7 @@ class StoreAuthTest {
         assertThat(alice.callEmpty(method)).isEqualTo(isList ? "OK" : DENIED);
         assertThat(root.callEmpty(method)).matches(isList ? "OK" : "no member has.*|.*no name.*");
       }
-      assertThat(anonymous.http("/api/keys", "")).startsWith("403").contains("dashboard-password");
-      assertThat(anonymous.http("/api/keys", "{\"key\":\"k\"}")).startsWith("403");
+      assertThat(anonymous.http("/api/data/key", "{\"key\":\"k\"}")).startsWith("403");
       for (String path : List.of("/api/data/keys", "/api/data/key?key=k")) {
         assertThat(anonymous.http(path, "")).startsWith("403").contains("dashboard-password");
       }
@@ -267,8 +266,7 @@ class StoreAuthTest {
       assertThat(client.with(token).range()).isEqualTo("OK");
       assertThat(client.token("root", PASSWORD)).isNotEmpty();
       String[] login = {"Authorization", "Basic OnNlc2FtZQ=="};
-      assertThat(client.http("/api/keys", "{\"key\":\"k\"}", login)).startsWith("200");
-      assertThat(client.http("/api/keys", "", login)).contains("\"count\":1");
+      assertThat(client.http("/api/data/key", "{\"key\":\"k\"}", login)).startsWith("200");
       assertThat(client.http("/api/data/keys", "", login)).contains("\"key\":\"k\"");
     }
   }

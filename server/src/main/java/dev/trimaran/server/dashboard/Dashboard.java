@@ -181,7 +181,6 @@ public final class Dashboard implements AutoCloseable {
     if (store != null) {
       var keys = new KeyRoutes(store.gateway(), hasPassword);
       boolean isOpen = hasPassword || !bypassesCertificates(config.security().clients());
-      add(routes, isOpen, Map.of("POST /api/keys", keys::put));
       add(routes, isOpen, new KeyBrowser(keys, store.reader()).routes());
     }
   }
@@ -198,8 +197,7 @@ public final class Dashboard implements AutoCloseable {
         hasPassword
             || (config.cache().config().password().isEmpty()
                 && !bypassesCertificates(config.security().cache()));
-    add(routes, isOpen, Map.of("GET /api/ring", keys::ring, "POST /api/cache", keys::set));
-    add(routes, isOpen, Map.of("GET /api/cache", request -> keys.lookUp(request, isInRing)));
+    add(routes, isOpen, Map.of("GET /api/ring", keys::ring));
     add(routes, isOpen, new CacheBrowser(client, isInRing).routes());
     return isOpen ? keys : null;
   }
@@ -218,10 +216,8 @@ public final class Dashboard implements AutoCloseable {
         routes,
         isOpen,
         Map.of(
-            "GET /api/streams", streams::streams,
             "GET /api/events", streams::read,
             "POST /api/events", streams::append,
-            "GET /api/event", streams::withCauses,
             "POST /api/replay", streams::replay));
     add(routes, isOpen, new EventBrowser(streams).routes());
     return isOpen ? streams : null;

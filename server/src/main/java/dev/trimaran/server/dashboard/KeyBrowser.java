@@ -11,7 +11,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
@@ -36,33 +35,10 @@ record KeyBrowser(KeyRoutes api, KvReader reader) {
 
   Map<String, Route> routes() {
     return Map.of(
-        "GET /api/keys", this::firstKeys,
         "GET /api/data/keys", this::list,
         "GET /api/data/key", this::show,
         "POST /api/data/key", this::write,
         "POST /api/data/key/delete", this::delete);
-  }
-
-  /** Returns the number of keys that start with {@code prefix}, and the first page of them. */
-  private Object firstKeys(Request request) throws RejectedRequestException, InterruptedException {
-    byte[] prefix = ByteText.utf8(request.text("prefix"));
-    byte[] first = prefix.length == 0 ? new byte[1] : prefix;
-    byte[] end = prefix.length == 0 ? new byte[1] : endOf(prefix); // A zero byte selects all keys.
-    JsonNode counted =
-        api.call("kv/range", Map.of("key", first, "range_end", end, "count_only", true));
-    KeyPage page =
-        read(() -> reader.list(KeySpan.of(first, end), key -> true, PAGE_KEYS, Integer.MAX_VALUE));
-    List<Object> keys = new ArrayList<>();
-    for (Version version : page.versions()) {
-      ByteString value = Objects.requireNonNull(version.value());
-      keys.add(
-          Map.of(
-              "key", Request.toDisplayText(version.key()),
-              "value",
-                  Request.toDisplayText(head(value, Request.MAX_DISPLAYED_BYTES), value.size()),
-              "revision", Long.toString(version.modRevision())));
-    }
-    return Map.of("keys", keys, "count", counted.path("count").asLong(0));
   }
 
   private static byte[] head(ByteString value, int maxBytes) {

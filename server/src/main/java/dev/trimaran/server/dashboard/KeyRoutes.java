@@ -1,7 +1,5 @@
 package dev.trimaran.server.dashboard;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.trimaran.raft.kv.api.AuthLayer;
 import dev.trimaran.raft.kv.model.KvError;
 import dev.trimaran.server.http.HttpPostHandler;
@@ -14,8 +12,7 @@ import java.util.concurrent.Executor;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The dashboard's HTTP handlers for reading and writing keys of the key-value store. They call the
- * store's JSON gateway.
+ * The dashboard's calls of the key-value store's JSON gateway.
  *
  * @param hasPassword whether the dashboard authenticates its users. If it does, they act as the
  *     store's user {@code root}. Otherwise they are anonymous, so the store rejects their requests
@@ -26,14 +23,6 @@ record KeyRoutes(HttpPostHandler gateway, boolean hasPassword) {
   private static final String NEEDS_PASSWORD =
       "these keys require authentication; protect the dashboard with --dashboard-password-file to"
           + " view them here";
-
-  Object put(Request request) throws RejectedRequestException, InterruptedException {
-    byte[] key = request.text("key").getBytes(UTF_8);
-    JsonNode result =
-        call("kv/put", Map.of("key", key, "value", request.text("value").getBytes(UTF_8)));
-    return Map.of(
-        "said", "written at revision " + result.path("header").path("revision").asLong(0));
-  }
 
   /** Calls a unary method of the gateway, such as {@code kv/range}, and waits for its response. */
   JsonNode call(String method, Map<String, Object> fields)

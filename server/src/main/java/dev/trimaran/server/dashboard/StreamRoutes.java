@@ -61,27 +61,6 @@ record StreamRoutes(EventServer.Parts store) {
     return events.stream().map(StreamRoutes::describe).toList();
   }
 
-  /**
-   * Returns a page of stream names, newest first. The names are read backward from the system
-   * stream {@code $streams}, starting at the revision given by the request's {@code from}
-   * parameter.
-   */
-  Object streams(Request request) throws IOException, RejectedRequestException {
-    long from = request.number("from", Long.MAX_VALUE);
-    return store
-        .links()
-        .readLinks("$streams", from, Direction.BACKWARDS, MAX_PAGE_EVENTS, MAX_PAGE_BYTES)
-        .links()
-        .stream()
-        .map(link -> Map.of("name", link.target().stream(), "number", link.revision()))
-        .toList();
-  }
-
-  /** Returns an event followed by the chain of events that caused it. */
-  Object withCauses(Request request) throws IOException, RejectedRequestException {
-    return causes(request, StreamRoutes::describe);
-  }
-
   /** Describes each event of a chain at once, so that only one page of events is in memory. */
   List<Object> causes(Request request, Function<RecordedEvent, Object> describe)
       throws IOException, RejectedRequestException {

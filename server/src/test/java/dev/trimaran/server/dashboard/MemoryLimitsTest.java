@@ -40,11 +40,12 @@ class MemoryLimitsTest {
     var listen = new HostPort("127.0.0.1", 0);
     var config = new ServerConfig.Dashboard(listen, new LinkedHashMap<>(), Optional.empty());
     var nodes = new DashboardNodes(config, "n1", null);
-    var routes = Map.of("POST /api/cache", reportUsage);
+    var routes = Map.of("POST /api/data/entry", reportUsage);
     try (var server = new WebServer(config, PortTls.NONE, nodes, routes, memory);
         var client = HttpClient.newHttpClient()) {
       var request =
-          HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port() + "/api/cache"))
+          HttpRequest.newBuilder(
+                  URI.create("http://127.0.0.1:" + server.port() + "/api/data/entry"))
               .POST(BodyPublishers.ofString("{\"value\":\"" + "v".repeat(1_000_000) + "\"}"))
               .build();
       long usedBytes = Long.parseLong(client.send(request, BodyHandlers.ofString()).body());

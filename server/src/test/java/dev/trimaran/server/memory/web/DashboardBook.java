@@ -30,15 +30,12 @@ public final class DashboardBook implements RecipeBook {
   /** Each line has a request for the shared data, and a part of its response. */
   private static final String READS =
       """
-      /api/keys?prefix=fill/large/ (500000
       /api/data/keys?prefix=fill/&contains=large 'size':500000
       /api/data/key?key=fill/large/0 'size':500000
-      /api/cache?key=fill:string 'string'
-      /api/cache?key=fill:hash 'hash'
+      /api/data/entry?key=fill:hash 'hash'
       /api/data/entries?pattern=fill:* fill:
       /api/data/entry?key=fill:string 'truncated':true
       /api/data/entry?key=fill:zset 'score'
-      /api/streams 'name'
       /api/events?stream=large bytes)
       /api/data/events?stream=large&contains=absent 'items':[]
       /api/data/streams?contains=fill 'items'
@@ -100,17 +97,10 @@ public final class DashboardBook implements RecipeBook {
     recipes.addAll(
         List.of(
             recipe("largest trees", client -> largestTrees(posts), posts).withClients(8),
-            recipe(
-                    "largest key-value writes",
-                    this::writeKeys,
-                    "POST /api/keys",
-                    "POST /api/data/key")
+            recipe("largest key-value writes", this::writeKeys, "POST /api/data/key")
                 .after(() -> GatewayBook.removeKeys(gateway)),
-            recipe(
-                    "largest cache writes",
-                    this::writeEntries,
-                    "POST /api/cache",
-                    "POST /api/data/entry")
+            recipe("largest cache writes", this::writeEntries, "POST /api/data/entry")
+                .before(this::createString)
                 .after(this::removeEntries),
             recipe("largest event", this::writeEvent, "POST /api/events"),
             recipe(
@@ -119,18 +109,10 @@ public final class DashboardBook implements RecipeBook {
                     "GET /api/data/keys")
                 .before(this::putHugeKey)
                 .after(() -> GatewayBook.removeKeys(gateway)),
-            recipe(
-                    "wide and binary collections",
-                    this::readCollections,
-                    "GET /api/cache",
-                    "GET /api/data/entry")
+            recipe("wide and binary collections", this::readCollections, "GET /api/data/entry")
                 .before(this::createCollections)
                 .after(this::removeEntries),
-            recipe(
-                    "causes with large metadata",
-                    this::readCauses,
-                    "GET /api/event",
-                    "GET /api/data/event")
+            recipe("causes with large metadata", this::readCauses, "GET /api/data/event")
                 .before(this::appendCauses)
                 .withClients(6),
             recipe("feeds", client -> http.stall(client, 12, "/api/feed", null), "GET /api/feed"),
@@ -165,12 +147,16 @@ public final class DashboardBook implements RecipeBook {
   }
 
   private void writeKeys(int client) throws IOException {
-    http.post("/api/keys", largeValue("web/value")).expect(client, 200, "revision");
     http.post("/api/data/key", largeValue("web/" + client)).expect(client, 200, "revision");
   }
 
+  private void createString() throws IOException {
+    try (RespClient redis = redis()) {
+      redis.call("SET", "web:string", "");
+    }
+  }
+
   private void writeEntries(int client) throws IOException {
-    http.post("/api/cache", largeValue("web:string")).expect(client, 200, "OK");
     http.post("/api/data/entry", largeValue("web:string")).expect(client, 200, "Written");
   }
 
@@ -198,10 +184,8 @@ public final class DashboardBook implements RecipeBook {
   }
 
   private void readCollections(int client) throws IOException {
-    for (String route : List.of("/api/cache", "/api/data/entry")) {
-      http.get(route + "?key=web:hash").expect(client, 200, "'hash'");
-      http.get(route + "?key=web:stream").expect(1, 200, "'stream'");
-    }
+    http.get("/api/data/entry?key=web:hash").expect(client, 200, "'hash'");
+    http.get("/api/data/entry?key=web:stream").expect(1, 200, "'stream'");
   }
 
   private void removeEntries() throws IOException {
@@ -250,8 +234,8 @@ public final class DashboardBook implements RecipeBook {
   }
 
   private void readCauses(int client) throws IOException {
-    http.get("/api/event?position=" + lastPosition).expect(client, 200, "'id':'" + new UUID(7, 1));
-    http.get("/api/data/event?position=" + lastPosition).expect(client, 200, "[{}]");
+    http.get("/api/data/event?position=" + lastPosition)
+        .expect(client, 200, "'id':'" + new UUID(7, 1));
   }
 
   /** Creates the stream while the event index has room. */

@@ -32,7 +32,7 @@ record ProbeLoad(Target target) implements Workload {
               "/api/members",
               "/api/node",
               "/api/ring",
-              "/api/streams",
+              "/api/data/streams",
               "/api/data/keys?prefix=kv/",
               "/api/data/entries?pattern=hash*"));
 
