@@ -13,7 +13,7 @@
 
   <properties>
     <module.name>dev.trimaran.base</module.name>
-    <javadoc.sources>base.(port.|tls.|value.)?[A-Za-z0-9-]+|base.hosting.DirectPort|base.memory.(Holder|Memory(Account|Guard|Plan|Pool)|Purpose|Reservation)</javadoc.sources>
+    <javadoc.sources>base.(port.|tls.|value.)?[A-Za-z0-9-]+</javadoc.sources>
   </properties>
 
   <build>

@@ -250,7 +250,8 @@ class SecureClusterIT {
     assertThat(cluster.curl(Port.DASHBOARD, "/", app + login("", Password.DASHBOARD)))
         .endsWith(" 200");
 
-    for (String path : List.of("data/keys?prefix=h", "data/entry?key=greeting", "ring", "data/streams")) {
+    for (String path :
+        List.of("data/keys?prefix=h", "data/entry?key=greeting", "ring", "data/streams")) {
       assertThat(
               cluster.curl(
                   Port.DASHBOARD, "'/api/" + path + "'", app + login("", Password.DASHBOARD)))

@@ -299,7 +299,12 @@ class ClientPortsTlsTest {
       assertThat(put.version()).isEqualTo(HttpClient.Version.HTTP_2);
       assertThat(put.body()).contains("\"revision\":\"2\"");
       String cache = at(Port.DASHBOARD.ordinal()) + "/api/data/entry";
-      assertThat(post(http, cache, "{\"key\":\"k\",\"type\":\"string\",\"create\":\"1\",\"value\":\"v\"}").body())
+      assertThat(
+              post(
+                      http,
+                      cache,
+                      "{\"key\":\"k\",\"type\":\"string\",\"create\":\"1\",\"value\":\"v\"}")
+                  .body())
           .contains("Written");
 
       // Two seeds make the client use gossip. The server sends a long read in batches.

@@ -95,7 +95,11 @@ class DashboardTest {
       assertThat(ask("POST /api/data/entry", set, "Authorization: Basic YWRtaW46c2VzYW1l"))
           .as("admin:sesame")
           .contains("Written");
-      assertThat(ask("POST /api/data/entry", set.replace("\"k\"", "\"other\""), "Authorization: Basic OnNlc2FtZQ=="))
+      assertThat(
+              ask(
+                  "POST /api/data/entry",
+                  set.replace("\"k\"", "\"other\""),
+                  "Authorization: Basic OnNlc2FtZQ=="))
           .contains("Written");
     }
   }

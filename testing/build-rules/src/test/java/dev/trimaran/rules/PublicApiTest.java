@@ -8,31 +8,24 @@ import dev.trimaran.rules.canary.api.Before;
 import dev.trimaran.rules.canary.api.Latest;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.classfile.ClassFile;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Programs that were written against any release still compile and run.
+ * Programs that were written against the last release still compile and run.
  *
- * <p>{@code src/test/resources/released} has the API of each release. Every run writes the current
- * API to {@code target/released}; to record a release, copy those files under its version number
- * and add the number to the tests below.
+ * <p>{@code src/test/resources/released} has the API of that release, and the accepted breaks, each
+ * of which needs an upgrade step. Every run writes the current API to {@code target/released}; to
+ * record a release, copy those files and empty the list of breaks.
  */
 @Tag("slow")
 class PublicApiTest {
@@ -48,44 +41,38 @@ class PublicApiTest {
     api = PublicApi.present();
     properties = StarterProperties.of(api.starterClasses());
     Files.createDirectories(PRESENT);
-    Files.write(PRESENT.resolve("api.jar"), api.jar(Set.of()));
+    Files.write(PRESENT.resolve("api.jar"), api.jar());
     Files.write(PRESENT.resolve("starter-properties.txt"), properties);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0"})
-  void thePublicApiIsCompatibleWithEachRelease(String release) throws IOException {
-    Path jar = RELEASED.resolve(release).resolve("api.jar");
-    try (ZipFile zip = new ZipFile(jar.toFile())) {
-      Set<String> released = zip.stream().map(ZipEntry::getName).collect(Collectors.toSet());
-      assertThat(Compatibility.breaks(Files.readAllBytes(jar), api.jar(released)))
-          .filteredOn(line -> !isNestedInHiddenType(line, released))
-          .containsExactlyInAnyOrderElementsOf(shippedBreaks(release));
-    }
+  @Test
+  void thePublicApiIsCompatibleWithTheLastRelease() throws IOException {
+    List<String> breaks =
+        Compatibility.breaks(Files.readAllBytes(RELEASED.resolve("api.jar")), api.jar());
+    Files.write(PRESENT.resolve("breaks.txt"), breaks);
+    assertThat(breaks)
+        .containsExactlyInAnyOrderElementsOf(
+            Files.readAllLines(RELEASED.resolve("accepted-breaks.txt")));
   }
 
-  /** A type nested in an interface is public, but is accessible only if the interface is public. */
-  private static boolean isNestedInHiddenType(String line, Set<String> released) {
-    Matcher outer = Pattern.compile("([\\w.]+)\\$").matcher(line);
-    return outer.lookingAt() && !released.contains(outer.group(1).replace('.', '/') + ".class");
-  }
-
-  /** Breaking changes that a later release made. Reverting them would break its users. */
-  private static List<String> shippedBreaks(String release) throws IOException {
-    List<String> breaks = new ArrayList<>();
-    try (var files = Files.newDirectoryStream(RELEASED.resolve(release), "broken-by-*.txt")) {
-      for (Path file : files) {
-        breaks.addAll(Files.readAllLines(file));
-      }
+  @Test
+  void onlyDocumentedTypesAndMethodsAreFrozen() throws IOException {
+    try (var jar = FileSystems.newFileSystem(PRESENT.resolve("api.jar"))) {
+      Path client = jar.getPath("dev/trimaran/client");
+      assertThat(client.resolve("failure/TrimaranException$Rejected.class")).exists();
+      assertThat(client.resolve("failure/Failures.class")).doesNotExist();
+      assertThat(client.resolve("config")).doesNotExist();
+      assertThat(ClassFile.of().parse(client.resolve("TrimaranBuilder.class")).methods())
+          .extracting(method -> method.methodName().stringValue())
+          .contains("connect")
+          .doesNotContain("localMember");
     }
-    return breaks;
   }
 
   /** The starter rejects unknown properties, so losing one stops applications from starting. */
-  @ParameterizedTest
-  @ValueSource(strings = {"0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0"})
-  void theStartersPropertiesKeepTheirNamesTypesAndDefaults(String release) throws IOException {
-    Path released = RELEASED.resolve(release).resolve("starter-properties.txt");
+  @Test
+  void theStartersPropertiesKeepTheirNamesTypesAndDefaults() throws IOException {
+    Path released = RELEASED.resolve("starter-properties.txt");
     assertThat(properties).containsAll(Files.readAllLines(released));
   }
 
