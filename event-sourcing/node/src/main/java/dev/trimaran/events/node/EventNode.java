@@ -7,7 +7,7 @@ import dev.trimaran.events.core.model.PlantedBug;
 import dev.trimaran.events.core.state.EventState;
 import dev.trimaran.events.core.stream.RowKeys;
 import dev.trimaran.events.core.stream.SipHash;
-import dev.trimaran.events.node.cluster.VersionNegotiation;
+import dev.trimaran.events.node.cluster.VersionRequests;
 import dev.trimaran.events.node.machine.EventMachine;
 import dev.trimaran.events.node.machine.MachineContext;
 import dev.trimaran.events.node.machine.NameKey;
@@ -94,11 +94,11 @@ public final class EventNode implements AutoCloseable {
     static Storage open(
         World world,
         EventNodeConfig config,
-        TableMemory tables,
+        MemoryAccount memory,
         Set<PlantedBug> bugs,
         Consumer<IOException> onFailure)
         throws IOException {
-      MemoryAccount memory = tables.account();
+
       SipHash hash = NameKey.of(world.disk(), config.hash(), onFailure);
       var keys = new RowKeys(hash, config.index().segmentEvents());
       var index = new EventIndex(world, config.index(), secret(hash), memory, onFailure);
@@ -113,7 +113,7 @@ public final class EventNode implements AutoCloseable {
       var context =
           new MachineContext(
               () -> new EventState(keys, config.limits().deduplicationEvents(), bugs), table);
-      return new Storage(context, index, new EventMachine(context, index, tables));
+      return new Storage(context, index, new EventMachine(context, index, memory));
     }
 
     void close() {
@@ -151,7 +151,7 @@ public final class EventNode implements AutoCloseable {
     CompletableFuture<IOException> storageFailure = new CompletableFuture<>();
     var environment = indexEnvironment(world);
     TableMemory tables = new TableMemory(memory);
-    Storage storage = Storage.open(environment, config, tables, bugs, storageFailure::complete);
+    Storage storage = Storage.open(environment, config, memory, bugs, storageFailure::complete);
     EventMachine machine = storage.machine;
     EventIndex index = storage.index;
     RaftNode raft = startRaft(groups, config, storage);
@@ -159,10 +159,8 @@ public final class EventNode implements AutoCloseable {
     storageFailure.thenAccept(raft::fail);
     raft.healing().include(new ScrubbedTable(machine::table, environment.disk()));
     raft.healing().include(index.scrubbedFiles());
-    VersionNegotiation versions = VersionNegotiation.start(raft, world, machine::commandVersion);
-    var admission = new Admission(tables, machine);
-    var writer =
-        new LogWriter(raft, config.limits(), versions::version, versions::require, admission);
+    VersionRequests.answer(raft);
+    var writer = new LogWriter(raft, config.limits(), new Admission(memory, machine));
     Scavenger scavenger;
     try {
       scavenger =
@@ -255,7 +253,7 @@ public final class EventNode implements AutoCloseable {
         Storage.open(
             indexEnvironment(world),
             config,
-            TableMemory.standalone(),
+            MemoryAccount.forRoles(Purpose.EVENT_DATA),
             Set.of(),
             done::completeExceptionally);
     try {

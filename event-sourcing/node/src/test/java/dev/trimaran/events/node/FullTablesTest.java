@@ -9,14 +9,10 @@ import dev.trimaran.base.memory.MemoryAccount;
 import dev.trimaran.base.memory.MemoryPlan;
 import dev.trimaran.events.core.model.CommandResult;
 import dev.trimaran.events.core.model.ContentType;
-import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.EventCommand;
 import dev.trimaran.events.core.model.EventId;
 import dev.trimaran.events.core.model.ExpectedRevision;
-import dev.trimaran.events.core.model.Growth;
-import dev.trimaran.events.core.model.ImportedEvent;
 import dev.trimaran.events.core.model.ProposedEvent;
-import dev.trimaran.events.core.model.ScavengePoint;
 import dev.trimaran.events.core.model.StreamAppend;
 import dev.trimaran.events.node.cluster.MemberDiscovery;
 import dev.trimaran.events.node.cluster.NodeAddress;
@@ -36,13 +32,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests an event store with a member that runs release 0.6.0, and so has its tables in memory. */
+/** Tests the limit on the data that an event store keeps in memory. */
 @Tag("slow")
 class FullTablesTest {
 
@@ -72,7 +67,7 @@ class FullTablesTest {
   private NodeOnFiles start(long share) throws IOException {
     NodeOnFiles running = start(ONE, NodeOnFiles.addresses(ONE), share);
     running.node().raft().readIndex().join();
-    running.node().tables().onSilence(TWO, "n2", true);
+
     return running;
   }
 
@@ -93,118 +88,16 @@ class FullTablesTest {
         null);
   }
 
-  /** Creates streams with this prefix until the memory available to them is exhausted. */
-  private void fill(EventNode node, String prefix) {
-    for (int count = 1 << 11; count > 0; count /= 2) {
-      while (node.writer().write(newStreams(prefix, count)).exceptionally(failure -> null).join()
-          != null) {
-        assertThat(node.heads().streamCount()).isLessThan(100_000);
-      }
-    }
-    assertFull(node, newStreams(prefix, 1));
-  }
-
-  private static void assertFull(EventNode node, EventCommand command) {
-    assertThatThrownBy(node.writer().write(command)::join)
-        .hasCauseInstanceOf(StoreFullException.class)
-        .hasMessageContainingAll("event_data on n2", "upgrade that member");
-  }
-
-  @Test
-  void rejectsOnlyWritesThatWouldGrowTheTables() throws IOException {
-    try (NodeOnFiles running = start(SHARE)) {
-      EventNode node = running.node();
-      EventCommand tagged = append("a", event("t", DATA, "k:1"));
-      write(node, tagged);
-      write(node, append("b", event("t", DATA)));
-      fill(node, "s-");
-      long next = node.reader().nextPosition();
-
-      assertFull(node, append("a", event("new", DATA)));
-      assertFull(node, append("a", event("t", DATA, "k:2")));
-      assertFull(node, append("$$absent", event("$metadata", DATA)));
-      assertFull(
-          node, new EventCommand.Tombstone(0, "absent", ExpectedRevision.ANY, new EventId(2, 1)));
-      assertFull(
-          node,
-          new EventCommand.Import(0, List.of(new ImportedEvent("absent", 3, 0, event("t", DATA)))));
-      assertThat(node.reader().nextPosition()).isEqualTo(next);
-
-      write(node, append("a", event("t", DATA)));
-      write(node, append(ScavengePoint.STREAM, event(ScavengePoint.BEGIN, DATA)));
-      write(node, append("$checkpoint", event("$saved", DATA)));
-      write(node, tagged); // a retry
-      assertThat(node.reader().readStream("a", 0, Direction.FORWARDS, 9, 99).events()).hasSize(2);
-    }
-  }
-
-  @Test
-  void systemStreamsLeaveAReserveForDeletions() throws IOException {
-    try (NodeOnFiles running = start(SHARE)) {
-      EventNode node = running.node();
-      write(node, append("a", event("t", DATA)));
-      write(node, append("b", event("t", DATA)));
-      fill(node, "s-");
-      fill(node, "$s-");
-
-      write(node, append("$$a", event("$metadata", "{\"$tb\":1}".getBytes(UTF_8))));
-      write(node, new EventCommand.Tombstone(0, "b", ExpectedRevision.ANY, new EventId(2, 1)));
-    }
-  }
-
-  @Test
-  void concurrentAppendsStayWithinTheLimit() throws IOException {
-    try (NodeOnFiles running = start(SHARE)) {
-      EventNode node = running.node();
-      IntStream.range(0, 200)
-          .mapToObj(
-              unused -> node.writer().write(newStreams("s-", 100)).exceptionally(failure -> null))
-          .toList()
-          .forEach(CompletableFuture::join);
-
-      assertThat(node.heads().streamCount()).isBetween(500L, SHARE / 2L / 52);
-    }
-  }
-
-  @Test
-  void theLimitSurvivesARestartAndEndsWithTheUpgrade() throws IOException {
-    try (NodeOnFiles running = start(SHARE)) {
-      write(running.node(), append("a", event("t", DATA, "k:1")));
-      fill(running.node(), "s-");
-    }
-    try (NodeOnFiles running = start(SHARE)) {
-      EventNode node = running.node();
-      assertFull(node, newStreams("s-", 1));
-      write(node, append("$$a", event("$metadata", DATA)));
-      node.tables().onReport(TWO, "n2", node.tables().report());
-      write(node, newStreams("s-", 1000));
-      node.tables().onSilence(TWO, "n2", true); // The member list may lag.
-      write(node, newStreams("s-", 1000));
-    }
-  }
-
-  @Test
-  void aRepeatedReportGrantsItsRoomOnlyOnce() throws IOException {
-    try (NodeOnFiles running = start(32 << 20)) {
-      EventNode node = running.node();
-      var stalled = new TableMemory.Report(SHARE, 10_000, false, true);
-      node.tables().onReport(TWO, "n2", stalled);
-      write(node, newStreams("s-", 100));
-      node.tables().onReport(TWO, "n2", stalled);
-      assertFull(node, newStreams("s-", 100));
-    }
-  }
-
   @Test
   void theLastReportOfASilentMemberStillBinds() throws IOException {
     try (NodeOnFiles running = start(32 << 20)) {
-      EventNode node = running.node();
-      node.tables().onReport(TWO, "n2", new TableMemory.Report(SHARE, 10_000, false, true));
-      node.tables().onSilence(TWO, "n2", true);
-      write(node, newStreams("s-", 100));
-      assertFull(node, newStreams("s-", 100));
-      node.tables().retainMembers(ONE::equals);
-      write(node, newStreams("s-", 100));
+      TableMemory tables = running.node().tables();
+      tables.onReport(TWO, "n2", new TableMemory.Report(SHARE, SHARE));
+      tables.onSilence(TWO, "n2");
+      assertThatThrownBy(() -> tables.admit(2 * SHARE, false))
+          .hasMessageContaining("event_data on n2");
+      tables.retainMembers(ONE::equals);
+      tables.admit(2 * SHARE, false).finish();
     }
   }
 
@@ -227,11 +120,14 @@ class FullTablesTest {
           second) {
         Await.that("the report has arrived")
             .untilAsserted(() ->
-                assertThatThrownBy(() ->
-                        large.node().tables().admit(new Growth(SHARE, 0, 0), true).finish(false))
+                assertThatThrownBy(() -> large.node().tables().admit(SHARE, false).finish())
                     .hasMessageContainingAll("event_data on n2", "larger heap"));
         Await.until("there is a leader", () -> large.node().raft().view().leader() != null);
         write(large.node(), newStreams("s-", 10_000));
+        // Release 0.8.0 limits the streams if the report is shorter.
+        assertThat(large.node().raft().ask(TWO, new byte[] {3}, Await.TIMEOUT).join())
+            .hasSize(19)
+            .endsWith(0, 3);
       }
     }
   }
@@ -248,7 +144,7 @@ class FullTablesTest {
                 running.node().tables())) {
       var writer = new EncryptingWriter(running.node().writer(), vault, running.node().reader());
       writer.write(about("anna")).join();
-      running.node().tables().retainMembers(ONE::equals);
+
       running.node().tables().newReservation().set(SHARE / 2);
 
       assertThatThrownBy(writer.write(about("bert"))::join)
@@ -276,18 +172,6 @@ class FullTablesTest {
           .hasCauseInstanceOf(RaftException.class)
           .hasMessageContaining("event_calls");
       assertThat(running.node().reader().callMemory().usedBytes()).isZero();
-    }
-  }
-
-  @Test
-  void aMemberFarAboveItsLimitStopsAppendsButNotDeletions() throws IOException {
-    try (NodeOnFiles running = start(SHARE)) {
-      EventNode node = running.node();
-      write(node, append("a", event("t", DATA)));
-      node.tables().onReport(TWO, "n2", new TableMemory.Report(SHARE, -8 << 20, true, true));
-
-      assertFull(node, append("a", event("t", DATA)));
-      write(node, new EventCommand.Tombstone(0, "a", ExpectedRevision.ANY, new EventId(2, 1)));
     }
   }
 }

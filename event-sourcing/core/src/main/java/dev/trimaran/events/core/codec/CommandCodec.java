@@ -60,10 +60,7 @@ public final class CommandCodec {
 
   private CommandCodec() {}
 
-  /**
-   * Encodes a command in the latest format version for its kind. All cluster members must support
-   * that version.
-   */
+  /** Encodes a command in the latest format version for its kind. */
   public static byte[] encode(EventCommand command) {
     return encode(
         command,

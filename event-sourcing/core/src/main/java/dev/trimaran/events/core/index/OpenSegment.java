@@ -108,7 +108,7 @@ public final class OpenSegment implements Segment<RuntimeException> {
   }
 
   /** Returns the memory of a term, whose name is also in the journal and in the new file. */
-  public static long termBytes(IndexTerm term) {
+  private static long termBytes(IndexTerm term) {
     return TERM_OVERHEAD_BYTES + TextSizes.of(term.name()) + 2 * TextSizes.ofUtf8(term.name());
   }
 

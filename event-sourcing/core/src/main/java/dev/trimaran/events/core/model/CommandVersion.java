@@ -8,7 +8,7 @@ package dev.trimaran.events.core.model;
  */
 public final class CommandVersion {
 
-  /** The version of the first release. */
+  /** The version in logs of release 0.1.0. */
   public static final int FIRST = 1;
 
   /**
@@ -22,10 +22,7 @@ public final class CommandVersion {
   /** The version that added {@link EventCommand.Import}. Only imports are written in it. */
   public static final int IMPORT = 3;
 
-  /**
-   * The highest version in which appends and tombstones are written. A cluster that never imports
-   * events therefore stays readable by releases that do not know {@link #IMPORT}.
-   */
+  /** The version in which appends and tombstones are written. */
   public static final int LATEST_FOR_APPENDS = IDS_BEHIND_EXPECTED;
 
   /** The highest version that this release reads. */

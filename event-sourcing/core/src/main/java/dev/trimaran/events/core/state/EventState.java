@@ -71,7 +71,7 @@ public final class EventState {
   /** The number of stream rows. */
   private long streams;
 
-  /** The number of metadata streams, tombstones and gaps of imports. */
+  /** The number of metadata streams, tombstones and gaps of imports. Checkpoints store it. */
   private long limitedStreams;
 
   /** Only for {@link PlantedBug#DELETIONS_FORGOTTEN}. */
@@ -98,10 +98,7 @@ public final class EventState {
     return nextPosition;
   }
 
-  /**
-   * Returns the highest {@link CommandVersion} in the log. Every member of the cluster can read
-   * this version.
-   */
+  /** Returns the highest {@link CommandVersion} in the log. */
   public int commandVersion() {
     return commandVersion;
   }
@@ -181,18 +178,7 @@ public final class EventState {
     return recent.rowBytes(Math.max(0, nextPosition - position));
   }
 
-  /** Returns the memory that release 0.6.0 needs for the streams of this log. */
-  public long legacyStreamBytes() {
-    return streams * GrowthEstimate.STREAM_BYTES + limitedStreams * GrowthEstimate.LIMIT_BYTES;
-  }
-
   // ---- append
-
-  /** Returns whether a command is an append that was recorded recently. */
-  public boolean isRetry(LoadedCommand loaded) {
-    return loaded.command() instanceof EventCommand.Append append
-        && duplicates(append.writes(), loaded, CommandVersion.LATEST_FOR_APPENDS).isRetry();
-  }
 
   private CommandResult append(EventCommand.Append append, int version, Recording recording) {
     LoadedCommand loaded = recording.loaded;

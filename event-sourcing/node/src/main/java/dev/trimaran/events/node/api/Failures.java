@@ -6,7 +6,6 @@ import dev.trimaran.events.node.budget.BusyException;
 import dev.trimaran.events.node.group.GroupException;
 import dev.trimaran.events.node.group.GroupKey;
 import dev.trimaran.events.node.model.ClusterView;
-import dev.trimaran.events.node.model.OlderMemberException;
 import dev.trimaran.events.node.model.StoreFullException;
 import dev.trimaran.raft.node.RaftException;
 import io.grpc.Metadata;
@@ -326,9 +325,7 @@ public final class Failures {
               .asRuntimeException();
       case StoreFullException full ->
           Status.RESOURCE_EXHAUSTED.withDescription(full.getMessage()).asRuntimeException();
-      case OlderMemberException older ->
-          notReady(
-              older.getMessage() + "; upgrade all members and make sure that they are running");
+
       case IOException ignored -> notReady("a read failed on this node: " + failure.getMessage());
       case UncheckedIOException ignored ->
           notReady("a read failed on this node: " + failure.getMessage());

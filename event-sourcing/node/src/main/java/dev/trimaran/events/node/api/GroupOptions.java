@@ -180,7 +180,7 @@ final class GroupOptions {
 
   /**
    * Translates an index name such as {@code $idx-et-<type>} to an equivalent prefix or regex
-   * filter. The translation lets the group run on a node with an older release too.
+   * filter.
    */
   private static GroupFilter index(String index) {
     IndexedName name = IndexedName.parse(index);

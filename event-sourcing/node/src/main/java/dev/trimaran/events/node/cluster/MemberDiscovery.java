@@ -64,7 +64,7 @@ public final class MemberDiscovery implements ClusterView, AutoCloseable {
     this.localAddress = localAddress;
 
     raft.onAsk(
-        VersionNegotiation.versionHandler(
+        VersionRequests.handler(
             reports.handler(
                 (from, request) -> CompletableFuture.completedFuture(this.localAddress.encode()))));
     this.poller = Thread.ofVirtual().name("event store members").start(this::run);

@@ -12,19 +12,15 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/**
- * Exchanges the state of each member's {@link TableMemory}. A member before release 0.6.0 answers
- * the request with its {@link NodeAddress}, which does not start with the marker, and then sets no
- * limit. Since 0.7.0, the response has one more byte, which release 0.6.0 ignores.
- */
+/** Exchanges the state of each member's {@link TableMemory}. */
 record MemoryReports(
     RaftNode raft, TableMemory tables, Function<NodeId, Optional<ClusterMember>> members) {
 
   private static final byte[] REQUEST = {3};
   private static final byte RESPONSE_MARKER = 'm';
-  private static final int RESPONSE_BYTES = 18;
+  private static final int RESPONSE_BYTES = 19;
 
-  /** The first protocol release that keeps its streams and tags on disk: 0.7.0. */
+  /** The last byte. Without it, a member of release 0.8.0 would limit the number of streams. */
   private static final int RELEASE_WITH_TABLE = 3;
 
   /** Returns a handler that responds to requests for a report and delegates all other requests. */
@@ -40,7 +36,7 @@ record MemoryReports(
         .u8(RESPONSE_MARKER)
         .i64(report.limitBytes())
         .i64(report.roomBytes())
-        .flag(report.isExhausted())
+        .flag(false) // Release 0.8.0 rejects appends if this flag is set.
         .u8(RELEASE_WITH_TABLE)
         .copy();
   }
@@ -48,28 +44,20 @@ record MemoryReports(
   void request(NodeId member, Duration timeout) {
     raft.ask(member, REQUEST, timeout)
         .whenComplete((response, failure) -> {
-          if (failure != null) {
-            onSilence(member);
-          } else if (response.length >= RESPONSE_BYTES && response[0] == RESPONSE_MARKER) {
+          if (failure == null
+              && response.length >= RESPONSE_BYTES
+              && response[0] == RESPONSE_MARKER) {
             ByteBuffer in = ByteBuffer.wrap(response).position(1);
             tables.onReport(
-                member,
-                name(member),
-                new TableMemory.Report(
-                    in.getLong(), in.getLong(), in.get() != 0, !in.hasRemaining()));
+                member, name(member), new TableMemory.Report(in.getLong(), in.getLong()));
           } else {
-            tables.onReport(member, name(member), TableMemory.Report.UNLIMITED);
+            onSilence(member);
           }
         });
   }
 
   void onSilence(NodeId member) {
-    boolean mayBeLegacy =
-        members
-            .apply(member)
-            .filter(listed -> listed.hasStarted() && listed.release() < RELEASE_WITH_TABLE)
-            .isPresent();
-    tables.onSilence(member, name(member), mayBeLegacy);
+    tables.onSilence(member, name(member));
   }
 
   private String name(NodeId member) {

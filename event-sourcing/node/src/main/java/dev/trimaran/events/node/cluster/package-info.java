@@ -1,6 +1,6 @@
 /**
  * Information about the other cluster members: their client addresses, which member is the leader,
- * and which command versions they can read.
+ * and how much memory they have.
  */
 @NullMarked
 package dev.trimaran.events.node.cluster;

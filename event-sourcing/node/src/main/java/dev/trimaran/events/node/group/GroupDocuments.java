@@ -2,13 +2,10 @@ package dev.trimaran.events.node.group;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.re2j.Pattern;
-import com.google.re2j.PatternSyntaxException;
 import dev.trimaran.events.core.filter.EventFilter;
 import dev.trimaran.events.core.group.ConsumerStrategy;
 import dev.trimaran.events.core.group.GroupCheckpoint;
 import dev.trimaran.events.core.group.GroupSettings;
-import dev.trimaran.events.core.model.CommandVersion;
 import dev.trimaran.events.core.model.RecordedEvent;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,14 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * Reads and writes the JSON documents that consumer groups store in their streams.
- *
- * <p>These documents must remain readable by older releases. The next leader may run an older
- * release, and if it rejects a single group definition, all groups stop. A value that an older
- * release would reject is therefore stored in an equivalent form if possible. Otherwise, {@link
- * #minVersion} reports the version that all members must support before the definition is written.
- */
+/** Reads and writes the JSON documents that consumer groups store in their streams. */
 final class GroupDocuments {
 
   /** The length of the JSON that {@link #retries} produces when there are no retry counts. */
@@ -67,18 +57,6 @@ final class GroupDocuments {
     return bytes(document);
   }
 
-  /** Returns the {@link CommandVersion} of the oldest release that can run the given group. */
-  static int minVersion(GroupDefinition definition) {
-    if (definition.filter() instanceof GroupFilter.Regex regex) {
-      try {
-        Pattern.compile(regex.expression()); // release 0.1.0 has only RE2's syntax
-      } catch (PatternSyntaxException e) {
-        return CommandVersion.IDS_BEHIND_EXPECTED;
-      }
-    }
-    return CommandVersion.FIRST;
-  }
-
   private static void write(GroupDefinition definition, ObjectNode entry) {
     GroupSettings settings = definition.settings();
     entry
@@ -94,8 +72,7 @@ final class GroupDocuments {
         .put("readBatchSize", settings.readBatchSize())
         .put("historyBufferSize", settings.historyBufferSize())
         .put("checkpointAfterMs", settings.checkpointAfterMs())
-        // Release 0.1.0 rejects a minimum above the maximum. Capping the minimum does not change
-        // behavior.
+        // Documents before release 0.3.0 have only this field, which never exceeds the maximum.
         .put(
             "minCheckpointCount",
             Math.min(settings.minCheckpointCount(), settings.maxCheckpointCount()))

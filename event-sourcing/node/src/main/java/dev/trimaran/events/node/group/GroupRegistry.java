@@ -1,15 +1,12 @@
 package dev.trimaran.events.node.group;
 
 import dev.trimaran.events.core.model.CommandResult;
-import dev.trimaran.events.core.model.CommandVersion;
 import dev.trimaran.events.core.model.ExpectedRevision;
 import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamAppend;
 import dev.trimaran.events.core.model.StreamMetadata;
 import dev.trimaran.events.core.model.StreamNames;
 import dev.trimaran.events.node.model.EventReader;
-import dev.trimaran.events.node.model.OlderMemberException;
-import dev.trimaran.events.node.model.StoreFullException;
 import dev.trimaran.events.node.write.Truncation;
 import dev.trimaran.raft.node.RaftException;
 import java.io.IOException;
@@ -108,7 +105,6 @@ final class GroupRegistry {
     write(
         key,
         changed,
-        GroupDocuments.minVersion(definition),
         List.of(
             metadata(
                 key.checkpointStream(),
@@ -129,7 +125,7 @@ final class GroupRegistry {
   void update(GroupDefinition definition) throws GroupException {
     Map<String, GroupDefinition> changed = new TreeMap<>(definitions);
     changed.put(definition.key().id(), definition);
-    write(definition.key(), changed, CommandVersion.FIRST, List.of());
+    write(definition.key(), changed, List.of());
   }
 
   /** Removes a group. */
@@ -140,7 +136,6 @@ final class GroupRegistry {
     write(
         key,
         changed,
-        CommandVersion.FIRST,
         List.of(
             metadata(key.checkpointStream(), deletedMetadata),
             metadata(key.parkedStream(), deletedMetadata)));
@@ -154,10 +149,7 @@ final class GroupRegistry {
   }
 
   private void write(
-      GroupKey key,
-      Map<String, GroupDefinition> changed,
-      int minVersion,
-      List<StreamAppend> additional)
+      GroupKey key, Map<String, GroupDefinition> changed, List<StreamAppend> additional)
       throws GroupException {
     List<StreamAppend> writes = new ArrayList<>();
     byte[] document = GroupDocuments.configuration(changed.values());
@@ -167,21 +159,11 @@ final class GroupRegistry {
     writes.addAll(additional);
     CommandResult result;
     try {
-      result = context.writer().write(context.append(writes), minVersion).join();
-    } catch (OlderMemberException e) {
-      throw new GroupException(
-          GroupException.Reason.NOT_READY,
-          key,
-          "release 0.1.0 cannot evaluate the regular expression in this group's filter, and a"
-              + " member either still runs that release or is not responding; create the group when"
-              + " all members are upgraded and running, or use prefixes or an expression in RE2's"
-              + " syntax");
+      result = context.writer().write(context.append(writes)).join();
+
     } catch (CompletionException | IllegalArgumentException e) {
       Throwable cause = e.getCause() == null ? e : e.getCause();
-      if (cause instanceof StoreFullException) {
-        throw new GroupException(
-            GroupException.Reason.FULL, key, String.valueOf(cause.getMessage()));
-      }
+
       inDoubt = cause instanceof RaftException raft && !raft.definite();
       // A leader change or a full disk is unrelated to the group, so the client may retry.
       boolean retryable =

@@ -15,7 +15,6 @@ import dev.trimaran.events.core.model.StreamAppend;
 import dev.trimaran.events.core.model.StreamMetadata;
 import dev.trimaran.events.core.model.StreamNames;
 import dev.trimaran.events.node.model.LinkReader;
-import dev.trimaran.events.node.model.StoreFullException;
 import dev.trimaran.raft.node.RaftException;
 import java.io.IOException;
 import java.util.List;
@@ -159,8 +158,7 @@ final class GroupWrites {
                   ? failure.getCause()
                   : failure;
           boolean mayPass =
-              cause instanceof StoreFullException
-                  || cause instanceof IOException
+              cause instanceof IOException
                   || (cause instanceof RaftException raft
                       && raft.reason() != RaftException.Reason.STOPPED);
           if (mayPass && isRunning.getAsBoolean()) {

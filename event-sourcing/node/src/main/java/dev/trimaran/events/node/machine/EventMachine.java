@@ -2,23 +2,18 @@ package dev.trimaran.events.node.machine;
 
 import dev.trimaran.base.InvariantViolation;
 import dev.trimaran.base.codec.DecodeException;
+import dev.trimaran.base.memory.MemoryAccount;
 import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.base.memory.Reservation;
 import dev.trimaran.base.port.DiskFullException;
 import dev.trimaran.events.core.codec.ResultCodec;
-import dev.trimaran.events.core.model.CommandVersion;
 import dev.trimaran.events.core.model.Direction;
-import dev.trimaran.events.core.model.EventCommand;
-import dev.trimaran.events.core.model.Growth;
 import dev.trimaran.events.core.model.ScavengePoint;
 import dev.trimaran.events.core.state.EventState;
-import dev.trimaran.events.core.state.GrowthEstimate;
-import dev.trimaran.events.core.state.LoadedCommand;
 import dev.trimaran.events.core.stream.RowKeys;
 import dev.trimaran.events.core.stream.Scavenges;
 import dev.trimaran.events.core.table.Row;
 import dev.trimaran.events.core.table.RowKey;
-import dev.trimaran.events.node.memory.TableMemory;
 import dev.trimaran.events.node.model.Heads;
 import dev.trimaran.events.node.storage.EventIndex;
 import dev.trimaran.events.node.table.EventTable;
@@ -49,7 +44,7 @@ public final class EventMachine implements StateMachine, Heads {
 
   private final MachineContext context;
   private final EventIndex index;
-  private final TableMemory tables;
+  private final MemoryAccount memory;
   private final Reservation ids;
   private final RowKeys keys;
   private final Batch batch;
@@ -80,9 +75,6 @@ public final class EventMachine implements StateMachine, Heads {
 
   private EventState state;
 
-  /** The {@link EventState#commandVersion} after the latest batch. */
-  private volatile int commandVersion = CommandVersion.FIRST;
-
   private volatile Runnable onScavenge = NOTHING;
 
   /** Changes before the index publishes the point's event. */
@@ -91,10 +83,10 @@ public final class EventMachine implements StateMachine, Heads {
   /** The value of {@link #scavenges} when the {@link #onScavenge} listener was last called. */
   private Scavenges reported = Scavenges.NONE;
 
-  public EventMachine(MachineContext context, EventIndex index, TableMemory tables) {
+  public EventMachine(MachineContext context, EventIndex index, MemoryAccount memory) {
     this.context = context;
     this.index = index;
-    this.tables = tables;
+    this.memory = memory;
     this.ids = newReservation();
     this.state = context.emptyState().get();
     this.keys = state.keys();
@@ -104,7 +96,7 @@ public final class EventMachine implements StateMachine, Heads {
   }
 
   private Reservation newReservation() {
-    return tables.account().pool(Purpose.EVENT_BUFFERS).newReservation();
+    return memory.pool(Purpose.EVENT_BUFFERS).newReservation();
   }
 
   private EventTable observed(EventTable newTable) {
@@ -195,7 +187,7 @@ public final class EventMachine implements StateMachine, Heads {
     Scavenges latest = state.scavenges();
     latestScavenge = latest.latest();
     appliedIndex = raftIndex;
-    commandVersion = Math.max(commandVersion, state.commandVersion());
+
     try {
       index.publish();
       table.onBatchApplied();
@@ -211,9 +203,7 @@ public final class EventMachine implements StateMachine, Heads {
 
   private void publishSize() {
     ids.set(state.recentIdBytes());
-    tables.setLegacyBytes(
-        state.legacyStreamBytes(),
-        GrowthEstimate.ofTerms(index.termBytes()) + 2 * state.nextPosition());
+
     Capture open = capture;
     if (open != null) {
       open.copies.set(open.rowBytes + state.copiedBytesSince(open.position));
@@ -306,26 +296,6 @@ public final class EventMachine implements StateMachine, Heads {
     } finally {
       lock.unlockRead(stamp);
     }
-  }
-
-  /**
-   * Returns the {@link GrowthEstimate} of a command. A retry has none, because it must get its
-   * original result even from a full store. This method is thread-safe.
-   */
-  public Growth growth(EventCommand command) throws IOException {
-    LoadedCommand loaded = LoadedCommand.load(command, keys, this);
-    Growth growth = GrowthEstimate.of(loaded, keys, this);
-    long stamp = lock.readLock();
-    try {
-      return state.isRetry(loaded) ? Growth.NONE : growth;
-    } finally {
-      lock.unlockRead(stamp);
-    }
-  }
-
-  /** Returns the highest {@link CommandVersion} in the log. This method is thread-safe. */
-  public int commandVersion() {
-    return commandVersion;
   }
 
   @Override

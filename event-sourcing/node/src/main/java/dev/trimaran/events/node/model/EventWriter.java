@@ -17,17 +17,4 @@ public interface EventWriter {
    *     dev.trimaran.events.core.model.EventLimits}; the message names the limit
    */
   CompletableFuture<CommandResult> write(EventCommand command);
-
-  /**
-   * Writes a command that contains events that older releases do not understand. The default
-   * implementation ignores the version, which is correct only if the cluster has no other members.
-   * A writer that wraps another writer must therefore override this method and forward the version.
-   *
-   * @param version the {@link dev.trimaran.events.core.model.CommandVersion} of the first release
-   *     that understands the events
-   * @throws OlderMemberException if a member may be running an earlier release; nothing is written
-   */
-  default CompletableFuture<CommandResult> write(EventCommand command, int version) {
-    return write(command);
-  }
 }

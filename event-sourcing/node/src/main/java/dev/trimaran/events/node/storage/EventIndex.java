@@ -83,7 +83,7 @@ public final class EventIndex implements IndexSink {
   private long next;
   private volatile IndexView view;
 
-  /** The memory that the terms of all full segments had. */
+  /** The memory that the terms of all full segments had. Checkpoints store it. */
   private long fullTermBytes;
 
   /** The memory of the full segments that have no file yet. */
@@ -146,11 +146,6 @@ public final class EventIndex implements IndexSink {
 
   public MemoryAccount account() {
     return account;
-  }
-
-  /** Returns the memory that the terms of all segments have had while they were open. */
-  public long termBytes() {
-    return fullTermBytes + newest().termBytes();
   }
 
   /** Returns false while applying must wait for full segments to be written. */

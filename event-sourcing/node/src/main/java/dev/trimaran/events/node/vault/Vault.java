@@ -6,7 +6,6 @@ import dev.trimaran.base.Checks;
 import dev.trimaran.base.memory.Reservation;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.events.client.subjects.SubjectKey;
-import dev.trimaran.events.core.model.Growth;
 import dev.trimaran.events.node.memory.TableMemory;
 import dev.trimaran.events.node.model.StoreFullException;
 import dev.trimaran.raft.core.model.Retention;
@@ -158,7 +157,7 @@ public final class Vault implements AutoCloseable {
           new DataKey(
               new KeyId(id.getLong(), id.getLong()), AesGcm.key(AesGcm.random(AesGcm.KEY_BYTES)));
       var assign = new KeyCommand.Assign(subject, masters.wrap(generated));
-      if (propose(assign, newKey(subject)).join() == KeyOutcome.FULL) {
+      if (propose(assign, KeyMachine.keyBytes(subject)).join() == KeyOutcome.FULL) {
         throw tooManyKeys();
       }
     }
@@ -233,7 +232,7 @@ public final class Vault implements AutoCloseable {
   /** Permanently deletes all keys of a subject. The future yields whether the subject had a key. */
   public CompletableFuture<Boolean> erase(String subject) {
     check(subject);
-    return propose(new KeyCommand.Erase(subject), new Growth(0, machine.erasureBytes(subject), 0))
+    return propose(new KeyCommand.Erase(subject), machine.erasureBytes(subject))
         .thenApply(outcome -> outcome == KeyOutcome.DONE);
   }
 
@@ -278,8 +277,8 @@ public final class Vault implements AutoCloseable {
     requireSharedMasterKey();
     // The export may need a master key that only this node has.
     WrappedKey current = masters.isCurrent(key) ? key : masters.wrap(plain);
-    Growth growth = machine.key(subject, key.id()) == null ? newKey(subject) : Growth.NONE;
-    return propose(new KeyCommand.Import(subject, current), growth)
+    long bytes = machine.key(subject, key.id()) == null ? KeyMachine.keyBytes(subject) : 0;
+    return propose(new KeyCommand.Import(subject, current), bytes)
         .thenApply(outcome -> {
           if (outcome == KeyOutcome.FULL) {
             throw new CompletionException(tooManyKeys());
@@ -288,19 +287,15 @@ public final class Vault implements AutoCloseable {
         });
   }
 
-  private static Growth newKey(String subject) {
-    return new Growth(KeyMachine.keyBytes(subject), 0, 0);
-  }
-
-  private CompletableFuture<StateMachine.Result> propose(KeyCommand command, Growth growth) {
+  private CompletableFuture<StateMachine.Result> propose(KeyCommand command, long bytes) {
     byte[] encoded = command.encode();
     TableMemory.Grant grant;
     try {
-      grant = tables.admit(growth, true);
+      grant = tables.admit(bytes, bytes == 0 || command instanceof KeyCommand.Erase);
     } catch (StoreFullException | RaftException e) {
       return CompletableFuture.failedFuture(e);
     }
-    return raft.propose(encoded).whenComplete((outcome, failure) -> grant.finish(true));
+    return raft.propose(encoded).whenComplete((outcome, failure) -> grant.finish());
   }
 
   /** Re-encrypts the stored keys after the master key has been changed. */

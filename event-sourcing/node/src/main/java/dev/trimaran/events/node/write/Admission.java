@@ -1,5 +1,6 @@
 package dev.trimaran.events.node.write;
 
+import dev.trimaran.base.memory.MemoryAccount;
 import dev.trimaran.base.memory.MemoryPool;
 import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.events.core.model.CommandResult;
@@ -12,16 +13,11 @@ import dev.trimaran.events.core.model.TextSizes;
 import dev.trimaran.events.core.state.LoadedCommand;
 import dev.trimaran.events.core.table.ChangedRows;
 import dev.trimaran.events.node.machine.EventMachine;
-import dev.trimaran.events.node.memory.TableMemory;
 import dev.trimaran.events.node.model.ReadMeter;
-import dev.trimaran.events.node.model.StoreFullException;
 import dev.trimaran.events.node.table.EventTable;
-import dev.trimaran.raft.node.RaftException;
-import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Decides whether there is memory for a command, before it is proposed. */
 public final class Admission {
@@ -31,16 +27,16 @@ public final class Admission {
   private static final int APPLIED_EVENT_BYTES = 80;
   private static final int APPLIED_TAG_BYTES = 16;
 
-  private final TableMemory tables;
+  private final MemoryAccount memory;
   private final EventMachine machine;
 
-  public Admission(TableMemory tables, EventMachine machine) {
-    this.tables = tables;
+  public Admission(MemoryAccount memory, EventMachine machine) {
+    this.memory = memory;
     this.machine = machine;
   }
 
   MemoryPool callMemory() {
-    return tables.account().pool(Purpose.EVENT_CALLS);
+    return memory.pool(Purpose.EVENT_CALLS);
   }
 
   /** Calls {@code propose} if the command fits. The thread must have a {@link ReadMeter}. */
@@ -52,36 +48,7 @@ public final class Admission {
       // The command could commit, but its client would not get the result in time.
       return CompletableFuture.failedFuture(table.damage().join());
     }
-    if (!tables.hasLegacyMember()) {
-      return propose.get();
-    }
-    TableMemory.Grant grant;
-    try {
-      grant = tables.admit(machine.growth(command), isEssential(command));
-    } catch (StoreFullException | IOException e) {
-      return CompletableFuture.failedFuture(e);
-    }
-    try {
-      return propose
-          .get()
-          .whenComplete((result, failure) -> grant.finish(mayHaveGrown(result, failure)));
-    } catch (RuntimeException e) {
-      grant.finish(false);
-      throw e;
-    }
-  }
-
-  private static boolean isEssential(EventCommand command) {
-    return command instanceof EventCommand.Tombstone
-        || LoadedCommand.writes(command).stream()
-            .allMatch(write -> write.events().isEmpty() || StreamNames.isSystem(write.stream()));
-  }
-
-  private static boolean mayHaveGrown(@Nullable CommandResult result, @Nullable Throwable failure) {
-    if (failure == null) {
-      return result instanceof CommandResult.Written written && !written.repeated();
-    }
-    return !(failure.getCause() instanceof RaftException raft && raft.definite());
+    return propose.get();
   }
 
   private static long applyBytes(EventCommand command) {

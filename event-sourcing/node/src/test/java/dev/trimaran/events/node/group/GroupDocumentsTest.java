@@ -3,16 +3,11 @@ package dev.trimaran.events.node.group;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.events.core.filter.EventFilter;
 import dev.trimaran.events.core.group.ConsumerStrategy;
 import dev.trimaran.events.core.group.GroupSettings;
-import dev.trimaran.events.core.model.CommandVersion;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/**
- * A node of release 0.1.0 may become the leader, and stops all groups if it rejects one definition.
- */
 final class GroupDocumentsTest {
 
   private static final GroupKey KEY = new GroupKey("$all", "g");
@@ -34,22 +29,5 @@ final class GroupDocumentsTest {
                 .settings()
                 .minCheckpointCount())
         .isEqualTo(1);
-  }
-
-  private static int minVersion(String expression) {
-    var filter = new GroupFilter.Regex(EventFilter.Subject.TYPE, expression);
-    return GroupDocuments.minVersion(
-        new GroupDefinition(KEY, GroupSettings.defaults(), "0", filter));
-  }
-
-  @Test
-  void expressionsBeyondRe2NeedALaterRelease() {
-    assertThat(minVersion("^[^$].*")).isEqualTo(CommandVersion.FIRST);
-    for (String expression :
-        List.of("^(?!\\$)", "(?<!-test)$", "a(?#comment)", "\\u0041", "a\\Z")) {
-      assertThat(minVersion(expression))
-          .as(expression)
-          .isEqualTo(CommandVersion.IDS_BEHIND_EXPECTED);
-    }
   }
 }

@@ -3,6 +3,8 @@ package dev.trimaran.events.node.read;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.events.core.codec.CommandCodec;
 import dev.trimaran.events.core.model.CommandResult;
 import dev.trimaran.events.core.model.CommandVersion;
@@ -20,7 +22,6 @@ import dev.trimaran.events.core.stream.SipHash;
 import dev.trimaran.events.node.machine.EventMachine;
 import dev.trimaran.events.node.machine.EventResult;
 import dev.trimaran.events.node.machine.MachineContext;
-import dev.trimaran.events.node.memory.TableMemory;
 import dev.trimaran.events.node.storage.EventIndex;
 import dev.trimaran.events.node.storage.IndexConfig;
 import dev.trimaran.events.node.table.TableContext;
@@ -51,13 +52,13 @@ final class ReaderFixture {
 
   ReaderFixture(long seed, int segmentEvents, long recentBytes, ToLongFunction<String> hash) {
     simulation = new Simulation(seed);
-    TableMemory tables = TableMemory.standalone();
+    MemoryAccount memory = MemoryAccount.forRoles(Purpose.EVENT_DATA);
     index =
         new EventIndex(
             simulation.world(new NodeId(1)),
             new IndexConfig(5, segmentEvents, 1 << 16, 4, recentBytes, hash, 4096),
             seed,
-            tables.account(),
+            memory,
             failure -> {
               throw new AssertionError(failure);
             });
@@ -65,7 +66,7 @@ final class ReaderFixture {
     var table =
         new TableContext(
             simulation.world(new NodeId(1)),
-            tables.account(),
+            memory,
             index.caches().blocks(),
             1024,
             Set.of(),
@@ -74,7 +75,7 @@ final class ReaderFixture {
             });
     machine =
         new EventMachine(
-            new MachineContext(() -> new EventState(keys, 1000, Set.of()), table), index, tables);
+            new MachineContext(() -> new EventState(keys, 1000, Set.of()), table), index, memory);
     reader = new LogEventReader(index, machine, log, () -> now, point -> 0);
   }
 

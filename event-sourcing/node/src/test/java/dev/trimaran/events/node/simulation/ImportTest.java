@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.trimaran.base.NodeId;
 import dev.trimaran.events.core.codec.CommandCodec;
 import dev.trimaran.events.core.model.CommandResult;
 import dev.trimaran.events.core.model.CommandVersion;
@@ -20,12 +19,10 @@ import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamState;
 import dev.trimaran.events.node.EventNode;
 import dev.trimaran.events.node.model.EventWriter;
-import dev.trimaran.events.node.model.OlderMemberException;
 import dev.trimaran.raft.node.LogReader;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** Imports keep their revisions and times through restarts, scavenges and the loss of a disk. */
@@ -127,29 +124,20 @@ class ImportTest {
   }
 
   @Test
-  void theFirstImportRequiresAllMembersToSupportImports() throws IOException {
-    NodeId follower = cluster.follower();
-    cluster
-        .node(follower)
-        .raft()
-        .onAsk((from, request) -> CompletableFuture.completedFuture(new byte[] {'v', 2}));
-    checkRejected();
-    cluster.crash(follower);
-    checkRejected();
-
-    cluster.start(follower);
-    cluster.simulation.run(Duration.ofSeconds(5));
-    cluster.write(command(event("a", 0)));
-    assertThat(lastVersion()).isEqualTo(CommandVersion.IMPORT);
-    cluster.write(EventCluster.event("a", 1));
-    assertThat(lastVersion()).isEqualTo(CommandVersion.LATEST_FOR_APPENDS);
+  void writesTheCurrentVersionsWhileAMemberIsDown() throws IOException {
     cluster.crash(cluster.follower());
-    assertThat(cluster.write(command(event("a", 2)))).isInstanceOf(CommandResult.Written.class);
+    cluster.write(EventCluster.event("b", 1));
+    assertThat(lastVersion()).isEqualTo(CommandVersion.LATEST_FOR_APPENDS);
+    assertThat(cluster.write(command(event("a", 0)))).isInstanceOf(CommandResult.Written.class);
+    assertThat(lastVersion()).isEqualTo(CommandVersion.IMPORT);
   }
 
-  private void checkRejected() {
-    assertThatThrownBy(() -> cluster.write(command(event("a", 0))))
-        .hasCauseInstanceOf(OlderMemberException.class);
+  /** A member of release 0.8.0 sends this request before it writes a version. */
+  @Test
+  void answersTheRequestForItsHighestVersion() {
+    var answer =
+        cluster.leader().raft().ask(cluster.follower(), new byte[] {2}, Duration.ofSeconds(1));
+    assertThat(cluster.get(answer)).containsExactly('v', CommandVersion.IMPORT);
   }
 
   private int lastVersion() throws IOException {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.events.node.LiveFiles;
 import dev.trimaran.events.node.NodeOnFiles;
 import dev.trimaran.events.node.memory.TableMemory;
@@ -64,7 +66,7 @@ class VaultOnFilesTest {
             config,
             MasterKeys.parse(List.of(masterKeys)),
             () -> "",
-            TableMemory.standalone()));
+            new TableMemory(MemoryAccount.forRoles(Purpose.EVENT_DATA))));
   }
 
   private boolean isOnDisk(WrappedKey key) throws IOException {
