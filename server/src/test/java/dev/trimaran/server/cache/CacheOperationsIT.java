@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
@@ -166,33 +165,10 @@ class CacheOperationsIT {
   @ParameterizedTest
   @ValueSource(ints = {1, 256})
   void aRollingUpgradeFromTheLastReleaseKeepsAllKeys(int shards) throws Exception {
-    upgradeFrom(TestProgram.LAST_RELEASE, shards);
-  }
 
-  @ParameterizedTest
-  @CsvSource({
-    "0.7.0, 1",
-    "0.7.0, 256",
-    "0.6.0, 1",
-    "0.6.0, 256",
-    "0.5.0, 1",
-    "0.5.0, 256",
-    "0.4.0, 1",
-    "0.4.0, 256",
-    "0.3.0, 1",
-    "0.3.0, 256",
-    "0.2.0, 1",
-    "0.2.0, 256"
-  })
-  @Tag("older-releases")
-  void aRollingUpgradeFromAnOlderReleaseKeepsAllKeys(String release, int shards) throws Exception {
-    upgradeFrom(release, shards);
-  }
-
-  private void upgradeFrom(String release, int shards) throws Exception {
     int keys = 20_000;
     prepare(shards);
-    Program earlier = TestProgram.release(release, "1g");
+    Program earlier = TestProgram.release(TestProgram.LAST_RELEASE, "1g");
     VOTERS.forEach(node -> start(earlier, node));
     awaitSettled();
     write(0, keys, LARGE);

@@ -102,50 +102,41 @@ final class CacheFeatures {
       Set<String> unused = new TreeSet<>();
       cache.aclCat("write").forEach(command -> unused.add(command.replaceAll("\\|.*", "")));
       lines.forEach(
-          line -> unused.remove(line.replaceAll("^.*\\?| .*", "").toLowerCase(Locale.ROOT)));
+          line -> unused.remove(line.replaceAll(" .*", "").toLowerCase(Locale.ROOT)));
       assertThat(unused).as("write commands missing from %s", COMMANDS).isSubsetOf(NOT_IN_THE_FILE);
-      Set<String> neverRun = new TreeSet<>(lines);
+      
       for (String tag : tags(name)) {
         String token = "";
         for (String line : lines) {
-          int mark = line.indexOf('?');
+          
           try {
-            String command = line.substring(mark + 1).replace("@", tag).replace("TOKEN", token);
+            String command = line.replace("@", tag).replace("TOKEN", token);
             token = send(cache, command.split(" ")).replaceAll("^.*, |]$", "");
-            neverRun.remove(line);
+            
           } catch (JedisDataException e) {
-            if (mark < 0
-                || node.allSupport(line.substring(0, mark))
-                || !e.toString().contains("not allowed in cluster mode")) {
-              throw new AssertionError(line + ": " + e.getMessage(), e);
-            }
+            throw new AssertionError(line + ": " + e.getMessage(), e);
           }
         }
         cache.restore(tag + "restored", 0, cache.dump(tag + "stream"));
       }
-      assertThat(neverRun).isEmpty();
+      
       return holds(cache, name);
     }
   }
 
-  /** A script runs on the primary of its keys, so a newer API is available only for some keys. */
+  /** A script runs on the primary of its keys, which may run either release. */
   private static Check scripts(Clients node, String name) {
     try (Jedis cache = node.cache()) {
       for (String tag : tags(name)) {
         cache.eval("redis.call('set', KEYS[1], redis.call('time')[2])", 1, tag + "redis");
         cache.eval("pcall(function() server.call('incr', KEYS[1]) end)", 1, tag + "server");
-        if (node.allSupport("0.3.0")) {
-          assertThat(cache.get(tag + "server")).isEqualTo("1");
-        }
+        assertThat(cache.get(tag + "server")).isEqualTo("1");
       }
       return holds(cache, name);
     }
   }
 
-  /**
-   * Every node loads each library, so a library that needs a newer API must either be rejected or
-   * work on all nodes.
-   */
+  /** Every node loads each library. */
   private static Check functions(Clients node, String name) {
     String library =
         """
@@ -157,14 +148,8 @@ final class CacheFeatures {
       cache.functionLoad(library.replace("NAME", name).replace("API", "redis"));
       cache.functionLoad(library.replace("NAME", name + "_gone").replace("API", "redis"));
       cache.functionDelete(name + "_gone");
-      try {
-        loaded.add(
-            cache.functionLoad(library.replace("NAME", name + "_new").replace("API", "server")));
-      } catch (JedisDataException e) {
-        assertThat(node.allSupport("0.3.0")).as("rejected with %s", e).isFalse();
-        assertThat(e).hasMessageContaining("upgrade all nodes");
-        assertThat(cache.functionList(name + "_new")).isEmpty();
-      }
+      loaded.add(
+          cache.functionLoad(library.replace("NAME", name + "_new").replace("API", "server")));
     }
     return old -> {
       try (Jedis cache = old.cache()) {

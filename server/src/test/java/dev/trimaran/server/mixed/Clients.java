@@ -10,7 +10,6 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.kurrent.dbclient.KurrentDBClient;
 import io.kurrent.dbclient.KurrentDBConnectionString;
 import io.kurrent.dbclient.KurrentDBPersistentSubscriptionsClient;
-import java.lang.module.ModuleDescriptor.Version;
 import java.util.stream.Collectors;
 import redis.clients.jedis.Jedis;
 
@@ -45,11 +44,6 @@ final class Clients implements AutoCloseable {
   /** New clients for another node, which the caller closes. */
   Clients at(int other) {
     return new Clients(cluster, other);
-  }
-
-  /** Returns whether the cluster's earlier release is the given release or a later one. */
-  boolean allSupport(String release) {
-    return Version.parse(cluster.program().name()).compareTo(Version.parse(release)) >= 0;
   }
 
   String address(Port port) {

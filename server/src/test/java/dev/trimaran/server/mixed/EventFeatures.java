@@ -22,7 +22,6 @@ import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.server.mixed.Feature.Check;
-import io.grpc.Status;
 import io.kurrent.dbclient.AppendStreamRequest;
 import io.kurrent.dbclient.AppendToStreamOptions;
 import io.kurrent.dbclient.CreatePersistentSubscriptionToAllOptions;
@@ -257,15 +256,12 @@ final class EventFeatures {
     return CreatePersistentSubscriptionToStreamOptions.get().fromStart();
   }
 
-  /**
-   * Settings that only a later release accepts are either rejected or stored in a form that the
-   * earlier release reads. One unreadable group would stop all groups under an old leader.
-   */
+  /** One group that the earlier release cannot read would stop all groups under an old leader. */
   private static Check groupSettings(Clients node, String name) throws Exception {
     var groups = node.groups();
     groups.createToStream(name, name + "-updated", group()).get();
     var update = UpdatePersistentSubscriptionToStreamOptions.get().checkpointUpperBound(1);
-    isAccepted(node, groups.updateToStream(name, name + "-updated", update));
+    groups.updateToStream(name, name + "-updated", update).get();
     groups.createToStream(name, name + "-deleted", group()).get();
     groups.deleteToStream(name, name + "-deleted").get();
     List<String> created = new ArrayList<>(List.of(name + "-updated"));
@@ -280,9 +276,8 @@ final class EventFeatures {
             group().startFrom(1000).maxSubscriberCount(1).enableExtraStatistics());
     for (var settings : unusual) {
       String group = name + "-" + created.size();
-      if (isAccepted(node, groups.createToStream(name, group, settings))) {
-        created.add(group);
-      }
+      groups.createToStream(name, group, settings).get();
+      created.add(group);
     }
     return listsGroups(name, created);
   }
@@ -299,26 +294,11 @@ final class EventFeatures {
     for (var filter : filters) {
       String group = name + "-" + filters.indexOf(filter);
       var options = CreatePersistentSubscriptionToAllOptions.get().filter(filter.build());
-      if (isAccepted(node, node.groups().createToAll(group, options))) {
-        created.add(group);
-      }
+      node.groups().createToAll(group, options).get();
+      created.add(group);
     }
-    assertThat(created)
-        .as("filters that every release supports")
-        .contains(name + "-0", name + "-2");
-    return listsGroups(name, created);
-  }
 
-  private static boolean isAccepted(Clients node, CompletableFuture<?> call)
-      throws InterruptedException {
-    try {
-      call.get();
-      return true;
-    } catch (ExecutionException e) {
-      assertThat(node.allSupport("0.3.0")).as("rejected with %s", e).isFalse();
-      assertThat(Status.fromThrowable(e).getCode()).isNotEqualTo(Status.Code.DEADLINE_EXCEEDED);
-      return false;
-    }
+    return listsGroups(name, created);
   }
 
   private static Check listsGroups(String name, List<String> created) {

@@ -108,10 +108,9 @@ final class KeyValueFeatures {
     Check stored = holds(node, name, "framed");
     return old -> {
       stored.through(old);
-      if (old.allSupport("0.5.0")) {
-        try (KvClient client = frameClient(old)) {
-          assertThat(client.get(name + "/a").join().getKvsList()).isEqualTo(under(old, name));
-        }
+
+      try (KvClient client = frameClient(old)) {
+        assertThat(client.get(name + "/a").join().getKvsList()).isEqualTo(under(old, name));
       }
     };
   }
@@ -156,18 +155,12 @@ final class KeyValueFeatures {
 
   private static Check users(Clients node, String name) {
     var add = AuthUserAddRequest.newBuilder().setName(name).setPassword("password").build();
-    if (node.allSupport("0.3.0")) {
-      AuthGrpc.newBlockingStub(node.store()).userAdd(add);
-      var list = AuthUserListRequest.getDefaultInstance();
-      return old ->
-          assertThat(AuthGrpc.newBlockingStub(old.store()).userList(list).getUsersList())
-              .contains(name);
-    }
-    assertThatThrownBy(() -> AuthGrpc.newBlockingStub(node.store()).userAdd(add))
-        .hasMessageContainingAll("FAILED_PRECONDITION", "release 0.3.0");
-    // An old node would stop at an auth command, and so would never apply this later write.
-    keys(node).put(put(name + "/a", "later").build());
-    return holds(node, name, "later");
+
+    AuthGrpc.newBlockingStub(node.store()).userAdd(add);
+    var list = AuthUserListRequest.getDefaultInstance();
+    return old ->
+        assertThat(AuthGrpc.newBlockingStub(old.store()).userList(list).getUsersList())
+            .contains(name);
   }
 
   private static Check watches(Clients node, String name) throws Exception {

@@ -1,7 +1,6 @@
 package dev.trimaran.server.mixed;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.chaos.process.cluster.ClusterLayout;
 import dev.trimaran.chaos.process.cluster.ClusterUnderTest;
@@ -10,7 +9,6 @@ import dev.trimaran.chaos.process.cluster.Program;
 import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.raft.client.etcd.ClusterGrpc;
 import dev.trimaran.raft.client.etcd.Member;
-import dev.trimaran.raft.client.etcd.MemberAddRequest;
 import dev.trimaran.raft.client.etcd.MemberListRequest;
 import dev.trimaran.raft.client.members.AddMemberRequest;
 import dev.trimaran.raft.client.members.ClusterMember;
@@ -19,18 +17,13 @@ import dev.trimaran.raft.client.members.MemberState;
 import dev.trimaran.raft.client.members.MembersGrpc;
 import dev.trimaran.raft.client.members.RemoveMemberRequest;
 import dev.trimaran.testsupport.Await;
-import io.grpc.Channel;
 import java.util.List;
 
-/** Membership changes, which need release 0.3.0 or later on every node. */
+/** Membership changes. */
 final class MemberFeatures {
 
   static final List<Feature> ALL =
-      List.of(
-          new Feature(
-              "membership changes",
-              (node, name) ->
-                  node.allSupport("0.3.0") ? accepted(node, name) : rejected(node, name)));
+      List.of(new Feature("membership changes", MemberFeatures::addAndRemove));
 
   /** The node that joins after the upgrade. */
   static final int JOINER = 4;
@@ -42,7 +35,7 @@ final class MemberFeatures {
   }
 
   /** Adds a member that never starts, and removes it through the event store's port. */
-  private static Feature.Check accepted(Clients node, String name) throws Exception {
+  private static Feature.Check addAndRemove(Clients node, String name) throws Exception {
     var add = AddMemberRequest.newBuilder().setName(name).addPeerAddresses(unusedAddress()).build();
     MembersGrpc.newBlockingStub(node.store()).add(add);
     try (Clients old = node.at(3)) {
@@ -64,25 +57,6 @@ final class MemberFeatures {
         .findAny()
         .orElseThrow()
         .getState();
-  }
-
-  private static Feature.Check rejected(Clients node, String name) throws Exception {
-    var list = ListMembersRequest.getDefaultInstance();
-    node.await(
-        "the old member is listed as reachable",
-        () ->
-            MembersGrpc.newBlockingStub(node.store()).list(list).getMembersList().stream()
-                .allMatch(ClusterMember::getReachable));
-    var add = AddMemberRequest.newBuilder().setName(name).addPeerAddresses(unusedAddress()).build();
-    for (Channel port : List.of(node.store(), node.events())) {
-      assertThatThrownBy(() -> MembersGrpc.newBlockingStub(port).add(add))
-          .hasMessageContainingAll("FAILED_PRECONDITION", "release 0.3.0");
-    }
-    var etcdAdd = MemberAddRequest.newBuilder().addPeerURLs("http://" + unusedAddress()).build();
-    assertThatThrownBy(() -> ClusterGrpc.newBlockingStub(node.store()).memberAdd(etcdAdd))
-        .hasMessageContainingAll("FAILED_PRECONDITION", "release 0.3.0");
-    assertHasFounders(node);
-    return MemberFeatures::assertHasFounders;
   }
 
   private static void assertHasFounders(Clients node) {

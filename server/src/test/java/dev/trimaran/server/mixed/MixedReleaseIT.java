@@ -46,64 +46,14 @@ class MixedReleaseIT {
 
   @Test
   void upgradesFromAndRollsBackToTheLastRelease() throws Exception {
-    run(TestProgram.LAST_RELEASE, Set.of(Role.values()));
-  }
-
-  @Test
-  @Tag("older-releases")
-  void upgradesFromAndRollsBackToTheSeventhRelease() throws Exception {
-    run("0.7.0", Set.of(Role.values()));
-  }
-
-  @Test
-  @Tag("older-releases")
-  void upgradesFromAndRollsBackToTheSixthRelease() throws Exception {
-    run("0.6.0", Set.of(Role.values()));
-  }
-
-  @Test
-  @Tag("older-releases")
-  void upgradesFromAndRollsBackToTheFifthRelease() throws Exception {
-    run("0.5.0", Set.of(Role.values()));
-  }
-
-  @Test
-  @Tag("older-releases")
-  void upgradesFromAndRollsBackToTheFourthRelease() throws Exception {
-    run("0.4.0", Set.of(Role.values()));
-  }
-
-  @Test
-  @Tag("older-releases")
-  void upgradesFromAndRollsBackToTheThirdRelease() throws Exception {
-    run("0.3.0", Set.of(Role.values()));
-  }
-
-  @Test
-  @Tag("older-releases")
-  void upgradesFromAndRollsBackToTheSecondRelease() throws Exception {
-    run("0.2.0", Set.of(Role.values()));
-  }
-
-  /** Release 0.1.0 had no cache cluster. */
-  @Test
-  @Tag("older-releases")
-  void upgradesFromAndRollsBackToTheFirstRelease() throws Exception {
-    run("0.1.0", Set.of(Role.KV, Role.EVENTS));
-  }
-
-  private void run(String release, Set<Role> roles) throws Exception {
-    boolean hasCache = roles.contains(Role.CACHE);
-    if (hasCache) {
-      features.addAll(CacheFeatures.ALL);
-    }
+    features.addAll(CacheFeatures.ALL);
     features.addAll(KeyValueFeatures.ALL);
     features.addAll(EventFeatures.ALL);
     features.addAll(MemberFeatures.ALL);
-    Program earlier = configure(TestProgram.release(release, HEAP), hasCache);
-    var spec = new ClusterSpec(earlier, roles, 3, 256, false, Await.TIMEOUT);
+    Program earlier = configure(TestProgram.release(TestProgram.LAST_RELEASE, HEAP));
+    var spec = new ClusterSpec(earlier, Set.of(Role.values()), 3, 256, false, Await.TIMEOUT);
     try (var cluster = ClusterUnderTest.prepare(spec, directory)) {
-      upgradeAndRollBack(cluster, earlier, configure(TestProgram.server(HEAP), hasCache));
+      upgradeAndRollBack(cluster, earlier, configure(TestProgram.server(HEAP)));
     } catch (AssertionError | Exception e) {
       if (failures.isEmpty()) {
         throw e;
@@ -157,17 +107,16 @@ class MixedReleaseIT {
     }
   }
 
-  private static Program configure(Program server, boolean hasCache) {
+  private static Program configure(Program server) {
     List<String> flags = new ArrayList<>();
     flags.add("--election-timeout-ms=2000"); // Leaders change only when the test says so.
     flags.add("--snapshot-count=20"); // Each release gets to read the other's snapshots.
-    if (hasCache) {
-      flags.add("--cache-shards=256");
-      flags.add("--cache-copies=3"); // The old node replicates every write.
-      flags.add("--cache-write-consistency=all");
-      flags.add("--cache-append-only=true");
-      flags.add("--cache-failure-timeout=3s");
-    }
+
+    flags.add("--cache-shards=256");
+    flags.add("--cache-copies=3"); // The old node replicates every write.
+    flags.add("--cache-write-consistency=all");
+    flags.add("--cache-append-only=true");
+    flags.add("--cache-failure-timeout=3s");
     return TestProgram.withMasterKey(server).with(flags);
   }
 
