@@ -195,7 +195,7 @@ public final class Agreement implements AutoCloseable {
   private synchronized Round compare(PeerAnswers answers, Verdict ofSplit, boolean isSplitDecided) {
     NodeIdentity self = identity.get();
     List<Answer> peers = peers(self, answers);
-    int oldReleases = answers.oldReleases().size();
+
     Verdict verdict = ofSplit;
     boolean isOpposed = false;
     boolean isDecided = isSplitDecided;
@@ -222,12 +222,12 @@ public final class Agreement implements AutoCloseable {
         isDecided = false;
       }
       if (setting.rule() == SharedSetting.Rule.KEYS && !keyObstacle.isEmpty()) {
-        keyObstacle = check.obstacle(oldReleases);
+        keyObstacle = check.obstacle();
       }
     }
     confirmed.addAll(withMajority);
     waitsFor = null;
-    boolean hasQuorum = 1 + peers.size() + oldReleases > self.list().voters().size() / 2;
+    boolean hasQuorum = 1 + peers.size() > self.list().voters().size() / 2;
     return new Round(verdict, isOpposed, isDecided, hasQuorum);
   }
 

@@ -44,25 +44,21 @@ record SettingCheck(SharedSetting own, NodeIdentity self, List<Answer> peers) {
   }
 
   boolean hasMajority() {
-    return isMajority(
-        peers.stream().filter(peer -> value(peer).filter(own::matches).isPresent()), 0);
+    return isMajority(peers.stream().filter(peer -> value(peer).filter(own::matches).isPresent()));
   }
 
   /**
    * Returns why this node must not yet write data that depends on the setting, or an empty string.
-   * A member whose release reports no settings counts as agreeing, so that writes continue during
-   * an upgrade.
-   *
-   * @param oldReleases the number of members whose release does not answer inquiries
+   * A member that does not report the setting counts as agreeing.
    */
-  String obstacle(int oldReleases) {
+  String obstacle() {
     Stream<Answer> agreeing = peers.stream().filter(peer -> !differs(peer));
     return peers.stream()
         .filter(peer -> differs(peer) && isConfirmedBy(peer))
         .findFirst()
         .map(this::difference)
         .orElse(
-            isMajority(agreeing, oldReleases)
+            isMajority(agreeing)
                 ? ""
                 : "no majority of the voters is known to have the same --" + own.setting().flag());
   }
@@ -85,13 +81,13 @@ record SettingCheck(SharedSetting own, NodeIdentity self, List<Answer> peers) {
             peer -> !(isConfirmedBy(peer) && value(peer).orElseThrow().equals(SharedSetting.OFF)));
   }
 
-  private boolean isMajority(Stream<Answer> others, int unidentified) {
+  private boolean isMajority(Stream<Answer> others) {
     Set<NodeId> voters = self.list().voters();
     long count =
         Stream.concat(Stream.of(self), others.map(Answer::identity))
             .filter(node -> voters.contains(node.self()))
             .count();
-    return count + unidentified > voters.size() / 2;
+    return count > voters.size() / 2;
   }
 
   private boolean differs(Answer peer) {

@@ -207,13 +207,10 @@ public enum Setting {
         || this == EVENTS_ADMIN_PASSWORD;
   }
 
-  /**
-   * Stores a value from a source that has no order, and rejects two different numbers of shards,
-   * which cannot be corrected after the first start. Older aliases have always allowed two values.
-   */
+  /** Stores a value from a source that has no order, in which a setting may have two names. */
   void putOnce(Map<Setting, Value> values, Value value) {
     Value other = values.put(this, value);
-    if (this == CACHE_SHARDS && other != null && !other.text().equals(value.text())) {
+    if (other != null && !other.text().equals(value.text())) {
       throw new ConfigException(
           "%s is set twice, with different values (%s); remove one of them"
               .formatted(key, value.origin()));

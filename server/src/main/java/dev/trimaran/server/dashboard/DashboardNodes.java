@@ -6,7 +6,6 @@ import dev.trimaran.raft.node.model.MemberStatus;
 import dev.trimaran.server.config.ConfigException;
 import dev.trimaran.server.config.HostPort;
 import dev.trimaran.server.config.ServerConfig;
-import dev.trimaran.server.member.MemberStatuses;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -69,7 +68,7 @@ final class DashboardNodes {
     if (membership != null && System.nanoTime() - refreshedNanos >= REFRESH_INTERVAL_NANOS) {
       refreshedNanos = System.nanoTime();
       List<ClusterMember> all = membership.list().members();
-      var unused = MemberStatuses.of(membership).thenAccept(statuses -> update(all, statuses));
+      var unused = membership.status().thenAccept(statuses -> update(all, statuses));
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.trimaran.server.host;
 
+import dev.trimaran.base.hosting.Release;
 import dev.trimaran.base.memory.AccountedLoops;
 import dev.trimaran.base.memory.MemoryAccount;
 import dev.trimaran.base.memory.Policy.Part;
@@ -187,6 +188,7 @@ public final class RaftHost implements AutoCloseable {
     }
     Membership started = hosted.startList(groups, nodeConfig(MemberList.GROUP));
     members = started;
+    started.publish(MemberListings.RELEASE, Release.version());
     started.onChange(keeper::update);
     for (long group : hosted.ids()) {
       configured.put(group, hosted.configure(group, started));

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 /** Converts the member list to the messages of the gRPC member service. */
 public final class MemberListings {
 
-  /** The earliest release that reports to the member list. */
-  private static final String REPORTING_RELEASE = "0.3.0";
+  /** The attribute in which a running member advertises its release. */
+  public static final String RELEASE = "release";
 
   private final Membership membership;
   private final MemberListing header;
@@ -89,7 +89,7 @@ public final class MemberListings {
 
   private synchronized CompletableFuture<List<MemberStatus>> progress() {
     if (progress == null || progress.isDone()) {
-      progress = MemberStatuses.of(membership);
+      progress = membership.status();
     }
     return progress;
   }
@@ -131,7 +131,9 @@ public final class MemberListings {
               list.isSettled()
                   && (member.state() != State.LEARNER || waitsFor.equals(MemberStatus.PROMOTION)))
           .setReachable(status.reachable() || member.id().value() == header.getResponder())
-          .setRelease(member.hasStarted() ? REPORTING_RELEASE : "")
+          // Clients read an empty release as a member that has never started.
+          .setRelease(
+              member.hasStarted() ? status.attributes().getOrDefault(RELEASE, "unknown") : "")
           .setReplaces(replaces == null ? 0 : replaces.value());
     }
     return listing.build();

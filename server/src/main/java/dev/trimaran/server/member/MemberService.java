@@ -89,7 +89,7 @@ public final class MemberService extends MembersGrpc.MembersImplBase {
   @Override
   public void list(ListMembersRequest request, StreamObserver<MemberListing> observer) {
     CompletableFuture<?> current =
-        request.getLinearizable() ? ListReads.current(membership) : completedFuture(null);
+        request.getLinearizable() ? membership.read() : completedFuture(null);
     reply(
         observer,
         current.thenCompose(unused -> listings.withProgress(request.getIncludeRemoved())));

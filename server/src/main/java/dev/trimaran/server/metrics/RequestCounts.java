@@ -2,7 +2,6 @@ package dev.trimaran.server.metrics;
 
 import io.grpc.Status;
 import java.util.EnumSet;
-import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -32,11 +31,6 @@ public record RequestCounts(
           Status.Code.INTERNAL,
           Status.Code.UNAVAILABLE,
           Status.Code.DATA_LOSS);
-
-  public RequestCounts {
-    // The JSON of a node of release 0.3 has no histogram.
-    latency = Objects.requireNonNullElse(latency, LatencyCounts.NONE);
-  }
 
   public RequestCounts plus(RequestCounts other) {
     return new RequestCounts(

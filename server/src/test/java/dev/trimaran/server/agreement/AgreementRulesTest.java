@@ -97,15 +97,15 @@ class AgreementRulesTest {
     for (SettingCheck check :
         List.of(keys("a"), keys("a", "off!", "off!"), keys("a", "a", "off!"))) {
       assertThat(check.verdict()).isEqualTo(SERVE);
-      assertThat(check.obstacle(0)).isNotEmpty();
+      assertThat(check.obstacle()).isNotEmpty();
     }
-    assertThat(keys("a", "a", "b").obstacle(0)).isEmpty();
+    assertThat(keys("a", "a", "b").obstacle()).isEmpty();
   }
 
   @Test
-  void peersOnEarlierReleasesAllowWritesButDoNotConfirmTheMasterKey() {
-    assertThat(keys("a", "", "").obstacle(0)).isEmpty();
-    assertThat(keys("a").obstacle(1)).isEmpty();
+  void peersWithoutTheSettingAllowWritesButDoNotConfirmTheMasterKey() {
+    assertThat(keys("a", "", "").obstacle()).isEmpty();
+
     assertThat(keys("a", "", "").hasMajority()).isFalse();
   }
 

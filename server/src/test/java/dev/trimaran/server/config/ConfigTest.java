@@ -130,6 +130,13 @@ class ConfigTest {
         .hasMessageContaining("cache.shards is set twice");
   }
 
+  @Test
+  void rejectsTwoValuesForAnySetting(@TempDir Path files) throws IOException {
+    Path file = Files.writeString(files.resolve("twice.yaml"), "auth.token-ttl: 5\nauth:\n  token-ttl: 6\n");
+    assertThatThrownBy(() -> resolve(Map.of(), "--config", file.toString()))
+        .hasMessageContaining("auth.token-ttl is set twice");
+  }
+
   /** A server may be started from a shell that has the CLI's environment variables. */
   @Test
   void documentedEnvironmentVariablesCauseNoWarning() throws IOException {

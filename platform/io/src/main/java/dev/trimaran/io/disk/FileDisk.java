@@ -204,22 +204,15 @@ public final class FileDisk implements Disk, Closeable {
    * Fails with a {@link NoSuchFileException}, as {@link Disk} declares, if the directory is gone.
    */
   @Override
-  public long usableBytes() {
+  public long usableBytes() throws IOException {
     long bytes = root.toFile().getUsableSpace(); // faster than FileStore, which scans all mounts
     if (bytes == 0 && Files.notExists(root)) {
-      FileDisk.<RuntimeException>throwUndeclared(
-          new NoSuchFileException(
-              root.toString(),
-              null,
-              "the data directory was deleted or moved; move it back and restart, or replace this node"));
+      throw new NoSuchFileException(
+          root.toString(),
+          null,
+          "the data directory was deleted or moved; move it back and restart, or replace this node");
     }
     return bytes;
-  }
-
-  /** Adding a throws clause to a released method would break the compilation of its callers. */
-  @SuppressWarnings("unchecked")
-  private static <X extends Exception> void throwUndeclared(IOException failure) throws X {
-    throw (X) failure;
   }
 
   /**

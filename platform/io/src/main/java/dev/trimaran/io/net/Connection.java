@@ -96,12 +96,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
     try {
       for (ByteBuffer frame = next(bytes); frame != null; frame = next(bytes)) {
         Peer from = peer;
-        if (from != null && Hello.isKeepalive(frame)) {
-          from.sendsKeepalives();
-        } else if (from != null) {
-          network.received(from.id, frame);
-        } else {
+        if (from == null) {
           handleHandshake(context, Hello.decode(frame));
+        } else if (!Hello.isKeepalive(frame)) {
+          network.received(from.id, frame);
         }
       }
     } finally {
@@ -240,7 +238,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   private void logRejection(String prefix, String refusal) {
-    if (Hello.isRoutine(refusal)) {
+    if (refusal.equals(Hello.ALREADY_CONNECTED)) {
       network.log().debug("node {}: {}{}", network.self(), prefix, refusal);
     } else {
       network.logRejection(prefix + refusal);

@@ -40,10 +40,6 @@ record Hello(int version, long clusterId, NodeId from, NodeId to, String refusal
   /** The rejection of a second connection between two nodes that dialed at the same time. */
   static final String ALREADY_CONNECTED = "the two nodes are already connected";
 
-  /** The end of the text with which releases up to 0.2.0 reject a node that has a larger ID. */
-  private static final String SMALLER_ID_DIALS =
-      " must not dial: the node with the smaller id does";
-
   private static final int MAGIC = 0x54524d4e; // "TRMN"
   private static final int FIXED_BYTES = 30;
 
@@ -63,11 +59,6 @@ record Hello(int version, long clusterId, NodeId from, NodeId to, String refusal
   /** Returns whether a frame received after the handshake is a keepalive. */
   static boolean isKeepalive(ByteBuffer frame) {
     return frame.remaining() == FIXED_BYTES && frame.getInt(frame.position()) == MAGIC;
-  }
-
-  /** Returns whether a rejection occurs in normal operation and therefore needs no warning. */
-  static boolean isRoutine(String refusal) {
-    return refusal.equals(ALREADY_CONNECTED) || refusal.endsWith(SMALLER_ID_DIALS);
   }
 
   static Hello decode(ByteBuffer frame) throws ProtocolException {

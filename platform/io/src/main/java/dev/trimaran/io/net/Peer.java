@@ -19,8 +19,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>The node with the smaller ID dials at once, and again after every failure.
  *   <li>The node with the larger ID dials after {@link #SECOND_DIALER_DELAY} without a connection.
  *       Otherwise a member that was down while the larger node was added would never meet that
- *       node, even if it is the leader. Releases up to 0.2.0 reject such a connection, but they
- *       know all members and dial them.
+ *       node, even if it is the leader.
  *   <li>A connection dialed by the smaller ID is <em>preferred</em>: only another preferred
  *       connection replaces it. If both nodes dial at once, they thus keep the same connection,
  *       instead of each closing the connection that the other has kept.
@@ -59,9 +58,6 @@ final class Peer {
 
   /** The number of failed attempts since the last connection or change of addresses. */
   private int attempts;
-
-  /** Whether the peer sends keepalives. Older releases do not. */
-  private boolean sendsKeepalives;
 
   /** The number of liveness checks since data was last received from the peer. */
   private int silentChecks;
@@ -174,7 +170,7 @@ final class Peer {
     connectedTo = target;
     attempts = 0;
     cancelRetry();
-    sendsKeepalives = false;
+
     silentChecks = 0;
     stalledChecks = 0;
     wantsTls = outbound && !hasTls && network.tls() != null;
@@ -196,14 +192,6 @@ final class Peer {
   /** Records that data has arrived from the peer. */
   void dataReceived() {
     silentChecks = 0;
-  }
-
-  /**
-   * Records that the peer sends keepalives. From now on, the connection is closed if nothing is
-   * received for longer than the stall timeout.
-   */
-  void sendsKeepalives() {
-    sendsKeepalives = true;
   }
 
   /** Handles an attempt that reached the peer's port, but got no response over TLS (rule 5). */
@@ -291,7 +279,7 @@ final class Peer {
         outbox.queuedBytes() == 0 || outbox.batchesWritten() != batchesAtLastCheck;
     batchesAtLastCheck = outbox.batchesWritten();
     stalledChecks = madeProgress ? 0 : stalledChecks + 1;
-    silentChecks = sendsKeepalives ? silentChecks + 1 : 0;
+    silentChecks++;
     if (stalledChecks >= CHECKS_PER_TIMEOUT || silentChecks > CHECKS_PER_TIMEOUT) {
       String problem =
           stalledChecks >= CHECKS_PER_TIMEOUT ? "is not accepting data" : "is not responding";

@@ -141,8 +141,7 @@ final class ListGroup implements LocalGroups {
     }
     String advice =
         switch (raft.reason()) {
-          case NO_LEADER, TIMEOUT ->
-              "; a majority of the voters must be reachable and must run release 0.3.0 or later";
+          case NO_LEADER, TIMEOUT -> "; a majority of the voters must be reachable";
           default -> "";
         };
     return CompletableFuture.failedFuture(

@@ -55,9 +55,7 @@ public interface LogRewriter {
    * entry can be rewritten. The future fails with an {@link IOException} if the disk is nearly
    * full, and does not complete if the node stops.
    */
-  default CompletableFuture<Void> sealThrough(long index) {
-    return CompletableFuture.failedFuture(new IOException("this log cannot seal a segment early"));
-  }
+  CompletableFuture<Void> sealThrough(long index);
 
   /**
    * Replaces the data of commands in one segment. This method blocks until the new segment is

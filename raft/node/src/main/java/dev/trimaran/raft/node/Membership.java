@@ -72,13 +72,11 @@ public interface Membership {
 
   /**
    * Reads the wall clocks of the other voters that answer within an election timeout, in
-   * milliseconds. The value is 0 for a node of a release before 0.8.0.
+   * milliseconds.
    *
    * @hidden for Trimaran's own modules
    */
-  default CompletableFuture<Map<NodeId, Long>> clocks() {
-    return CompletableFuture.completedFuture(Map.of());
-  }
+  CompletableFuture<Map<NodeId, Long>> clocks();
 
   /**
    * Adds a member. The future completes as soon as the list contains the member; start the new node

@@ -282,11 +282,6 @@ public final class RaftGroups implements AutoCloseable {
     return StoredGroups.participates(world.disk(), config.settings().identity());
   }
 
-  /** Same as {@link #participates}. */
-  public static boolean takesPart(World world, RaftNodeConfig config) throws IOException {
-    return participates(world, config);
-  }
-
   /**
    * Returns the {@link RaftNode} that runs the given group here, or null if the group has not been
    * started.

@@ -62,9 +62,7 @@ public interface RaftNode extends AutoCloseable {
   CompletableFuture<StateMachine.Result> propose(byte[] command);
 
   /** Proposes a command that, depending on its priority, may use the reserve of a full disk. */
-  default CompletableFuture<StateMachine.Result> propose(byte[] command, DiskPriority priority) {
-    return propose(command);
-  }
+  CompletableFuture<StateMachine.Result> propose(byte[] command, DiskPriority priority);
 
   /**
    * Waits until this node has applied every entry that was committed at the time of the call. Once
@@ -109,20 +107,13 @@ public interface RaftNode extends AutoCloseable {
    *     does not finish within the proposal timeout, and with a {@link RaftException} if the node
    *     stops
    */
-  default CompletableFuture<Void> changeMembers(View seen, Configuration target) {
-    return CompletableFuture.failedFuture(
-        new MemberChangeException(
-            MemberChangeException.Reason.UNSUPPORTED,
-            "this implementation of RaftNode cannot change its members; use RaftNode.start"));
-  }
+  CompletableFuture<Void> changeMembers(View seen, Configuration target);
 
   /**
    * Returns the latest configuration that this node knows to be committed. The configuration in
    * {@link #view} may be newer, because a configuration takes effect as soon as it is appended.
    */
-  default Configuration committedConfiguration() {
-    return view().configuration();
-  }
+  Configuration committedConfiguration();
 
   /** Returns the latest consensus state that the node's event loop has published. */
   View view();
@@ -146,9 +137,7 @@ public interface RaftNode extends AutoCloseable {
    *
    * @hidden for Trimaran's own modules
    */
-  default void probeLoops(Runnable task) {
-    task.run();
-  }
+  void probeLoops(Runnable task);
 
   /**
    * Returns a reader for the committed log.
@@ -208,18 +197,10 @@ public interface RaftNode extends AutoCloseable {
    * Returns whether this node's disk is nearly full. While it is, the node rejects ordinary
    * proposals with {@link RaftException.Reason#DISK_FULL}.
    */
-  default boolean isDiskFull() {
-    return false;
-  }
+  boolean isDiskFull();
 
-  /**
-   * Returns the controls and metrics of the scrub, which finds and repairs damaged files.
-   *
-   * @throws IllegalStateException if this implementation has no files to scrub
-   */
-  default Healing healing() {
-    throw new IllegalStateException("this node has no scrub; start it with RaftNode.start");
-  }
+  /** Returns the controls and metrics of the scrub, which finds and repairs damaged files. */
+  Healing healing();
 
   /**
    * Returns a future that completes when the node has stopped. It completes exceptionally if a

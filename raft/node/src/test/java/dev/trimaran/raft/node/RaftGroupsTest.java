@@ -138,7 +138,7 @@ class RaftGroupsTest {
     cluster.crash(1);
     World world = cluster.simulation.world(new NodeId(1));
     assertThat(RaftGroups.participates(world, cluster.config)).isTrue();
-    assertThat(RaftGroups.takesPart(world, cluster.config)).isTrue();
-    assertThat(RaftGroups.takesPart(world, cluster.config.withGroup(2))).isFalse();
+    assertThat(RaftGroups.participates(world, cluster.config)).isTrue();
+    assertThat(RaftGroups.participates(world, cluster.config.withGroup(2))).isFalse();
   }
 }

@@ -83,8 +83,7 @@ final class ClusterClock implements Poller {
   private long logStartMs;
 
   /**
-   * @param peerClocks reads the clocks of the other voters that answer; 0 stands for a node whose
-   *     release reports no clock
+   * @param peerClocks reads the clocks of the other voters that answer
    */
   ClusterClock(
       World world,
@@ -197,11 +196,8 @@ final class ClusterClock implements Poller {
     Set<NodeId> voters = view.configuration().voters();
     Map<NodeId, Long> clocks = reading.clocks().join();
     peerOffsetsMs.keySet().retainAll(voters);
-    clocks.forEach((peer, timeMs) -> {
-      if (timeMs != 0) {
-        peerOffsetsMs.put(peer, timeMs - reading.nanos() / NANOS_PER_MS);
-      }
-    });
+    clocks.forEach(
+        (peer, timeMs) -> peerOffsetsMs.put(peer, timeMs - reading.nanos() / NANOS_PER_MS));
     if (!clocks.isEmpty() || (voters.size() == 1 && view.role() == Role.LEADER)) {
       answered = reading;
     }
@@ -209,9 +205,7 @@ final class ClusterClock implements Poller {
     List<Long> known = votersMs(clock.currentTimeMillis());
     long agreeing =
         known.stream().filter(ms -> Math.abs(ms - median(known)) <= MAX_SKEW_MS).count();
-    // A release that reports no clock must not block the commands during its upgrade.
-    long abstaining = clocks.values().stream().filter(ms -> ms == 0).count();
-    hasMajority = agreeing + abstaining > voters.size() / 2;
+    hasMajority = agreeing > voters.size() / 2;
   }
 
   /** Also logs the message, because a timer has no caller that could receive it. */

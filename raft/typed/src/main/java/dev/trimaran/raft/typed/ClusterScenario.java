@@ -214,11 +214,11 @@ final class ClusterScenario<M extends TypedMachine<C, R>, C, R> {
       throw new AssertionError("a node cannot restart: " + e.getMessage(), e);
     }
     World world = simulation.world(id);
-    var upgraded = CompletableFuture.completedFuture(true);
+
     var codecs = CompletableFuture.completedFuture(type);
     var clock =
         new ClusterClock(world, raft, NodeLimits.DEFAULT, node.replica::timeMs, () -> clocks(id));
-    node.proposer = new Proposer<>(type, raft, clock, KEEP_ALL, () -> upgraded, () -> codecs);
+    node.proposer = new Proposer<>(type, raft, clock, KEEP_ALL, () -> codecs);
     if (type.isTimed()) {
       TimerLoop.start(world.loops(), node.replica, node.proposer);
     }

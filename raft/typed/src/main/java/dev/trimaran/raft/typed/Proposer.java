@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Turns commands into log entries, and outcomes into results.
  *
- * @param upgraded returns a future that completes once all members can read entries with a time
  * @param readable returns a future with the newest codecs whose version all members can read
  */
 record Proposer<C, R>(
@@ -25,7 +24,6 @@ record Proposer<C, R>(
     RaftNode raft,
     ClusterClock clock,
     KnownIds.Limits limits,
-    Supplier<CompletableFuture<?>> upgraded,
     Supplier<CompletableFuture<? extends MachineType<?, C, R>>> readable) {
 
   /** A condition for the proposal of an encoded command of the class {@code kind}. */
@@ -66,9 +64,8 @@ record Proposer<C, R>(
 
   private CompletableFuture<StateMachine.Result> proposeWithTime(
       LogEntry.@Nullable Id id, byte[] command) {
-    return upgraded
-        .get()
-        .thenCompose(unused -> clock.checked())
+    return clock
+        .checked()
         .thenCompose(unused ->
             raft.propose(new LogEntry(clock.now(), type.isTimed(), id, command).encode()));
   }

@@ -58,9 +58,6 @@ public final class TypedNode<M extends TypedMachine<C, R>, C, R> implements Auto
   private static final Logger LOG = LoggerFactory.getLogger(TypedNode.class);
   private static final long FINAL_SNAPSHOT_TIMEOUT_SECONDS = 30;
 
-  /** The first protocol release of the member list whose nodes read entries with a time. */
-  private static final int RELEASE_WITH_TIME = 3;
-
   /** The first protocol release whose nodes read the current version of values: 0.9.0. */
   private static final int RELEASE_WITH_EXACT_VALUES = 4;
 
@@ -132,7 +129,6 @@ public final class TypedNode<M extends TypedMachine<C, R>, C, R> implements Auto
             raft,
             clock,
             options.ids(),
-            () -> upgraded(timeout),
             () ->
                 listWithReport(self, timeout)
                     .thenApply(list -> readsExactValues(list) ? type : version1));
@@ -194,30 +190,6 @@ public final class TypedNode<M extends TypedMachine<C, R>, C, R> implements Auto
     return list.members().stream()
         .filter(member -> member.hasStarted() && member.state() != ClusterMember.State.REMOVED)
         .allMatch(member -> member.release() >= RELEASE_WITH_EXACT_VALUES);
-  }
-
-  /** Waits until no member is known to run a release that would stop at an entry with a time. */
-  private CompletableFuture<?> upgraded(Duration timeout) {
-    if (oldMembers(membership.list()).isEmpty()) {
-      return CompletableFuture.completedFuture(null);
-    }
-    return membership
-        .await(list -> oldMembers(list).isEmpty())
-        .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
-        .exceptionally(failure -> {
-          throw new RaftException(
-              RaftException.Reason.NO_LEADER,
-              "commands with an ID or a time need Trimaran 0.7.0 or later on every member; upgrade"
-                  + " and start "
-                  + oldMembers(membership.list()));
-        });
-  }
-
-  private static List<String> oldMembers(MemberList list) {
-    return list.active().stream()
-        .filter(member -> member.hasStarted() && member.release() < RELEASE_WITH_TIME)
-        .map(ClusterMember::label)
-        .toList();
   }
 
   /**

@@ -52,13 +52,8 @@ class ClusterClockTest {
               world, raft, NodeLimits.DEFAULT, replica::timeMs, cluster.membership(id)::clocks);
       proposers.put(
           id,
-          new Proposer<>(
-              type,
-              raft,
-              clock,
-              IDS,
-              () -> CompletableFuture.completedFuture(0),
-              () -> CompletableFuture.completedFuture(type)));
+          new Proposer<>(type, raft, clock, IDS, () -> CompletableFuture.completedFuture(type)));
+
       TimerLoop.start(world.loops(), replica, proposers.get(id));
     }
   }

@@ -35,13 +35,12 @@ public final class AuthLayer {
     this.expiry =
         new TokenExpiry(clock, auth.tokenTtl(), TokenExpiry.maxTokens(services.memory().plan()));
     this.logins = new Logins(services, passwords, clock);
-    this.initialRoot =
-        new InitialRoot(services, config.membership(), passwords, auth.initialRootPassword());
+    this.initialRoot = new InitialRoot(services, passwords, auth.initialRootPassword());
     this.barrier = new StartupBarrier(services);
     this.guard =
         new AuthGuard(
             services, new Authenticator(expiry, auth.certificateUsers()), initialRoot, barrier);
-    this.service = new AuthService(services, config.membership(), passwords, logins, quota);
+    this.service = new AuthService(services, passwords, logins, quota);
     services
         .reader()
         .onAuthChange(unused -> {

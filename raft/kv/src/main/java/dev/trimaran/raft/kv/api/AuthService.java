@@ -45,20 +45,15 @@ import dev.trimaran.raft.kv.auth.AuthChange;
 import dev.trimaran.raft.kv.auth.AuthLimits;
 import dev.trimaran.raft.kv.auth.AuthRole;
 import dev.trimaran.raft.kv.auth.AuthState;
-import dev.trimaran.raft.kv.auth.AuthTransitions;
-import dev.trimaran.raft.kv.auth.AuthUpgrade;
 import dev.trimaran.raft.kv.auth.AuthUser;
 import dev.trimaran.raft.kv.auth.Caller;
 import dev.trimaran.raft.kv.machine.KvCommand;
 import dev.trimaran.raft.kv.machine.KvResult;
 import dev.trimaran.raft.kv.model.KvError;
-import dev.trimaran.raft.node.Membership;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -71,12 +66,6 @@ import org.jspecify.annotations.Nullable;
  * log or another node (CVE-2021-28235). Queries read the auth state after the read index.
  */
 final class AuthService extends AuthGrpc.AuthImplBase {
-
-  /**
-   * How long the first change waits for the members to report their release. The wait is shorter
-   * than etcdctl's default timeout, so that etcdctl shows the reason for a failure.
-   */
-  private static final Duration UPGRADE_TIMEOUT = Duration.ofSeconds(3);
 
   private static final Status TWO_PASSWORDS =
       Status.INVALID_ARGUMENT.withDescription(
@@ -93,20 +82,15 @@ final class AuthService extends AuthGrpc.AuthImplBase {
               + " delete some, delete keys, or give the nodes a larger heap");
 
   private final ServiceContext services;
-  private final Membership membership;
   private final Passwords passwords;
   private final Logins logins;
   private final Quota quota;
 
-  AuthService(
-      ServiceContext services,
-      Membership membership,
-      Passwords passwords,
-      Logins logins,
-      Quota quota) {
+  AuthService(ServiceContext services, Passwords passwords, Logins logins, Quota quota) {
+
     this.quota = quota;
     this.services = services;
-    this.membership = membership;
+
     this.passwords = passwords;
     this.logins = logins;
   }
@@ -361,42 +345,8 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     reply(
         observer,
         change
-            .thenCompose(next ->
-                services.reader().auth().isUsed() ? propose(caller, next) : first(caller, next))
+            .thenCompose(next -> propose(caller, next))
             .thenApply(unused -> response.apply(header())));
-  }
-
-  /**
-   * Makes a change to a store that has never had users. The first auth command in the log rules out
-   * a return to release 0.2.0, so a change that would fail or have no effect is not proposed.
-   */
-  private CompletableFuture<Void> first(Caller caller, AuthChange change) {
-    return services
-        .authorizer()
-        .catchUp()
-        .thenCompose(unused -> {
-          AuthState state = services.reader().auth();
-          if (state.isUsed()) {
-            return propose(caller, change);
-          }
-          AuthTransitions.Result result = AuthTransitions.apply(state, change);
-          return result.state().isUsed()
-              ? awaitUpgrade().thenCompose(ignored -> propose(caller, change))
-              : outcome(result.error());
-        });
-  }
-
-  private CompletableFuture<Void> awaitUpgrade() {
-    return membership
-        .await(list -> AuthUpgrade.pending(services.reader().auth(), list).isEmpty())
-        .orTimeout(UPGRADE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-        .handle(
-            (result, failure) -> AuthUpgrade.pending(services.reader().auth(), membership.list()))
-        .thenAccept(pending -> {
-          if (pending.isPresent()) {
-            throw Status.FAILED_PRECONDITION.withDescription(pending.get()).asRuntimeException();
-          }
-        });
   }
 
   private CompletableFuture<Void> propose(Caller caller, AuthChange change) {

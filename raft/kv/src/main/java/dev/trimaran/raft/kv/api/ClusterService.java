@@ -62,7 +62,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
   public void memberList(MemberListRequest request, StreamObserver<MemberListResponse> observer) {
     CompletableFuture<?> caughtUp =
         request.getLinearizable()
-            ? CompletableFuture.allOf(services.node().readIndex(), ListReads.current(membership))
+            ? CompletableFuture.allOf(services.node().readIndex(), membership.read())
             : CompletableFuture.completedFuture(null);
     reply(
         observer,

@@ -3,11 +3,9 @@ package dev.trimaran.raft.kv.api;
 import com.google.protobuf.ByteString;
 import dev.trimaran.raft.kv.auth.AuthChange;
 import dev.trimaran.raft.kv.auth.AuthState;
-import dev.trimaran.raft.kv.auth.AuthUpgrade;
 import dev.trimaran.raft.kv.machine.KvCommand;
 import dev.trimaran.raft.kv.machine.KvResult;
 import dev.trimaran.raft.kv.model.KvError;
-import dev.trimaran.raft.node.Membership;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -33,7 +31,7 @@ final class InitialRoot {
   private static final int TICKS_PER_WARNING = 100;
 
   private final ServiceContext services;
-  private final Membership membership;
+
   private final Passwords passwords;
   private final @Nullable String password;
   private final CompletableFuture<Void> done = new CompletableFuture<>();
@@ -48,13 +46,10 @@ final class InitialRoot {
   /** The reason why the last attempt had no effect. */
   private volatile String obstacle = "the cluster has no leader";
 
-  InitialRoot(
-      ServiceContext services,
-      Membership membership,
-      Passwords passwords,
-      Optional<String> password) {
+  InitialRoot(ServiceContext services, Passwords passwords, Optional<String> password) {
+
     this.services = services;
-    this.membership = membership;
+
     this.passwords = passwords;
     this.password = password.orElse(null);
   }
@@ -96,11 +91,7 @@ final class InitialRoot {
     if (!attempt.isDone() || services.node().view().leader() == null) {
       return;
     }
-    Optional<String> upgrade = AuthUpgrade.pending(state, membership.list());
-    if (upgrade.isPresent()) {
-      obstacle = upgrade.get();
-      return;
-    }
+
     // A node that is only catching up with the log finds the user after the read index.
     ByteString plain = ByteString.copyFromUtf8(password);
     attempt =

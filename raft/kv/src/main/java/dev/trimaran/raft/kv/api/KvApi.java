@@ -51,7 +51,7 @@ public final class KvApi implements AutoCloseable {
     Headers headers = new Headers(config.clusterId(), config.self(), node);
     members = new EtcdMembers(config.membership(), config.self(), machine.reader());
     KvReader reader = machine.reader();
-    Proposer proposer = new Proposer(node, reader, limits);
+    Proposer proposer = new Proposer(node, limits);
     memory = new CallMemory(machine.memory(), reader, clock);
     ServiceContext services =
         new ServiceContext(
@@ -161,7 +161,7 @@ public final class KvApi implements AutoCloseable {
       LOG.info("automatic compaction: removing history before revision {}", revision);
       byte[] compact =
           KvCommand.compact(CompactionRequest.newBuilder().setRevision(revision).build());
-      services.node().propose(KvCommand.asSystem(reader.auth(), compact));
+      services.node().propose(KvCommand.asSystem(compact));
     }
   }
 

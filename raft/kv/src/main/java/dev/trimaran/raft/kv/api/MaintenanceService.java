@@ -161,7 +161,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
 
   private Status checkActivation(AlarmRequest request) {
     if (request.getAlarm() == AlarmType.UNRECOGNIZED) {
-      // Releases before 0.6.0 stop when they apply such a command.
+
       return Status.INVALID_ARGUMENT.withDescription(
           "trimaran: the alarm type is unknown; use NOSPACE or CORRUPT");
     }

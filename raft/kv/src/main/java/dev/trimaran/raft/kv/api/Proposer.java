@@ -3,7 +3,6 @@ package dev.trimaran.raft.kv.api;
 import com.google.protobuf.MessageLite;
 import dev.trimaran.raft.kv.auth.Caller;
 import dev.trimaran.raft.kv.machine.KvCommand;
-import dev.trimaran.raft.kv.machine.KvReader;
 import dev.trimaran.raft.kv.machine.KvResult;
 import dev.trimaran.raft.kv.model.KvError;
 import dev.trimaran.raft.node.RaftNode;
@@ -22,11 +21,11 @@ final class Proposer {
   private static final int ENVELOPE_BYTES = 18;
 
   private final RaftNode node;
-  private final KvReader reader;
+
   private final ApiLimits limits;
 
-  Proposer(RaftNode node, KvReader reader, ApiLimits limits) {
-    this.reader = reader;
+  Proposer(RaftNode node, ApiLimits limits) {
+
     this.node = node;
     this.limits = limits;
   }
@@ -36,25 +35,9 @@ final class Proposer {
     return requestBytes > limits.maxRequestBytes() - ENVELOPE_BYTES;
   }
 
-  /**
-   * Proposes a command on behalf of a caller, whose permissions the state machine checks.
-   *
-   * <p>Release 0.2.0 cannot read a command that names its caller, so the name is omitted until the
-   * store has users. If this node was merely behind, the state machine rejects the command without
-   * any effect, and the command is proposed again with the name.
-   */
+  /** Proposes a command on behalf of a caller, whose permissions the state machine checks. */
   CompletableFuture<StateMachine.Result> propose(Caller caller, byte[] command) {
-    if (caller.isAnonymous()) {
-      return node.propose(command);
-    }
-    if (reader.auth().isUsed()) {
-      return node.propose(KvCommand.asUser(caller, command));
-    }
-    return node.propose(command)
-        .thenCompose(result ->
-            ((KvResult) result).error() == KvError.USER_EMPTY && reader.auth().isUsed()
-                ? propose(caller, command)
-                : CompletableFuture.completedFuture(result));
+    return node.propose(KvCommand.asUser(caller, command));
   }
 
   /**

@@ -264,9 +264,7 @@ final class Quota {
             .build();
     services
         .node()
-        .propose(
-            KvCommand.asSystem(
-                services.reader().auth(), KvCommand.alarm(Alarm.withCause(request, quotaBytes))))
+        .propose(KvCommand.asSystem(KvCommand.alarm(Alarm.withCause(request, quotaBytes))))
         .whenComplete((result, failure) -> alarmPending.set(false));
   }
 }

@@ -16,7 +16,6 @@ import dev.trimaran.raft.client.etcd.PutRequest;
 import dev.trimaran.raft.client.etcd.TxnRequest;
 import dev.trimaran.raft.kv.auth.AuthChange;
 import dev.trimaran.raft.kv.auth.AuthCodec;
-import dev.trimaran.raft.kv.auth.AuthState;
 import dev.trimaran.raft.kv.auth.Caller;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
@@ -112,9 +111,8 @@ public final class KvCommand {
    * revisions that clients have already seen, so fencing tokens would repeat and resumed watches
    * would miss changes.
    *
-   * <p>Releases before 0.3.0 stop at this command, and so do releases before 0.9.0 if the bump has
-   * a target. The command is therefore written only offline, into the log of a node that is the
-   * only member of its cluster.
+   * <p>Release 0.8.0 stops at this command if the bump has a target. The command is therefore
+   * written only offline, into the log of a node that is the only member of its cluster.
    */
   public static byte[] raiseRevision(RevisionBump bump) {
     Checks.argument(bump.amount() > 0, "the amount must be positive");
@@ -127,12 +125,7 @@ public final class KvCommand {
             .array();
   }
 
-  /**
-   * Encodes a change of the users or roles. The command's result has no response.
-   *
-   * <p>Releases before 0.3.0 stop at this command. Propose it only if {@link
-   * dev.trimaran.raft.kv.auth.AuthUpgrade#pending} is empty.
-   */
+  /** Encodes a change of the users or roles. The command's result has no response. */
   public static byte[] auth(AuthChange change) {
     var bytes = new ByteArrayOutputStream();
     bytes.write(AUTH_CHANGE);
@@ -147,9 +140,6 @@ public final class KvCommand {
   /**
    * Returns a command that runs with the permissions that the caller has when it is applied. The
    * result is that of the inner command. An anonymous caller leaves the command unchanged.
-   *
-   * <p>Releases before 0.3.0 stop at the prefix, so every caller must be anonymous until Auth has
-   * been enabled.
    */
   public static byte[] asUser(Caller caller, byte[] command) {
     if (caller.isAnonymous()) {
@@ -176,18 +166,10 @@ public final class KvCommand {
 
   /**
    * Returns a command that runs without a permission check, for an automatic compaction or alarm.
-   *
-   * <p>The command stays unchanged while Auth is off, so that older releases can read it. If Auth
-   * is enabled before such a command is applied, the command is rejected and must be proposed
-   * again.
-   *
-   * @param auth the proposing node's current auth state
    */
-  public static byte[] asSystem(AuthState auth, byte[] command) {
+  public static byte[] asSystem(byte[] command) {
     checkUnprefixed(command);
-    return auth.isEnabled()
-        ? ByteBuffer.allocate(1 + command.length).put(AS_SYSTEM).put(command).array()
-        : command;
+    return ByteBuffer.allocate(1 + command.length).put(AS_SYSTEM).put(command).array();
   }
 
   private static void checkUnprefixed(byte[] command) {

@@ -30,7 +30,7 @@ final class KvSnapshot implements StateMachine.Snapshot {
 
   private static final int FORMAT = 1;
 
-  /** Adds the auth state. Written only once Auth has been used, since 0.2.0 cannot read it. */
+  /** Adds the auth state. Written only once Auth has been used. */
   private static final int FORMAT_WITH_AUTH = 2;
 
   private static final int CHUNK_BYTES = 256 << 10;

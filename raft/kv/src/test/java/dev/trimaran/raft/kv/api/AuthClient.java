@@ -33,7 +33,7 @@ record AuthClient(ApiFixture fixture, Channel channel) {
 
   /** Enables authentication and returns a client for root, whose password is "root". */
   static AuthClient enable(ApiFixture fixture) {
-    fixture.membership.upgrade();
+
     AuthClient anonymous = anonymous(fixture);
     anonymous.call("UserAdd", "name: 'root' password: 'root'");
     anonymous.call("UserGrantRole", "user: 'root' role: 'root'");

@@ -83,7 +83,6 @@ class AuthServiceTest {
                 Map.entry(
                     "RoleGrantPermission", "INVALID_ARGUMENT etcdserver: permission not given"),
                 Map.entry("RoleRevokePermission", NO_ROLE)));
-    assertThat(fixture.node.applied()).as("commands that release 0.2.0 cannot read").isZero();
   }
 
   @Test

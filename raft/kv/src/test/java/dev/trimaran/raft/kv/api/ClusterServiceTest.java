@@ -89,7 +89,7 @@ class ClusterServiceTest {
 
   @Test
   void aJoiningMemberIsListedAsAnUnstartedVoter() {
-    fixture.membership.upgrade();
+    fixture.membership.startFounders();
     MemberAddResponse added = add(false, URL);
     assertThat(added.getMember())
         .isEqualTo(Member.newBuilder().setID(0x53).addPeerURLs(URL).build());
@@ -103,7 +103,7 @@ class ClusterServiceTest {
 
   @Test
   void aLearnerIsPromotedAndALeavingMemberIsHidden() {
-    fixture.membership.upgrade();
+    fixture.membership.startFounders();
     Member learner = add(true, URL).getMember();
     assertThat(learner.getIsLearner()).isTrue();
     assertThat(promote(learner.getID())).noneMatch(Member::getIsLearner);
@@ -113,7 +113,7 @@ class ClusterServiceTest {
 
   @Test
   void anUpdateOverridesThePublishedPeerUrls() {
-    fixture.membership.upgrade();
+    fixture.membership.startFounders();
     Member self =
         Member.newBuilder()
             .setID(SELF)
@@ -127,7 +127,7 @@ class ClusterServiceTest {
 
   @Test
   void withPeerTlsTheSchemeIsShownButNotStored() {
-    fixture.membership.upgrade();
+    fixture.membership.startFounders();
     fixture.api.members().usePeerUrls(PeerUrls.TLS_REQUIRED);
     assertThat(add(true, "https://host:3", "http://host:4").getMember().getPeerURLsList())
         .containsExactly("https://host:3", "https://host:4");
@@ -140,7 +140,7 @@ class ClusterServiceTest {
 
   @Test
   void badRequestsGetEtcdsErrorsAndChangeNothing() {
-    fixture.membership.upgrade();
+    fixture.membership.startFounders();
     MemberList before = fixture.membership.list();
     String badUrls = "etcdserver: given member URLs are invalid";
     for (String url :
@@ -168,21 +168,18 @@ class ClusterServiceTest {
   }
 
   @Test
-  void duringAnUpgradeTheListIsServedAndChangesAreRejected() {
-    for (boolean hasLeader : List.of(false, true)) {
-      fixture.membership.isAvailable = hasLeader;
-      assertThat(list()).hasSize(2);
-      assertThatThrownBy(() -> add(false, URL))
-          .hasMessageContainingAll("FAILED_PRECONDITION", "release 0.3.0");
-    }
-    fixture.membership.upgrade();
+  void changesNeedAReportFromEveryFounderAndAMajority() {
+    assertThat(list()).hasSize(2);
+    assertThatThrownBy(() -> add(false, URL))
+        .hasMessageContainingAll("FAILED_PRECONDITION", "every founder has started");
+    fixture.membership.startFounders();
     fixture.membership.isAvailable = false;
     assertRefused(Code.UNAVAILABLE, "etcdserver: unhealthy cluster", () -> add(false, URL));
   }
 
   @Test
   void theAlarmOfARemovedMemberCanBeDisarmed() {
-    fixture.membership.upgrade();
+    fixture.membership.startFounders();
     var maintenance = MaintenanceGrpc.newBlockingStub(fixture.channel);
     var alarm = AlarmRequest.newBuilder().setMemberID(PEER).setAlarm(AlarmType.CORRUPT);
     maintenance.alarm(alarm.setAction(AlarmAction.ACTIVATE).build());

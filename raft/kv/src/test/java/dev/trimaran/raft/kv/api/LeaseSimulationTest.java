@@ -171,7 +171,7 @@ class LeaseSimulationTest {
               node,
               reader,
               new Headers(1, id, node),
-              new Proposer(node, reader, ApiLimits.DEFAULT),
+              new Proposer(node, ApiLimits.DEFAULT),
               ApiLimits.DEFAULT,
               new EtcdMembers(cluster.membership(id), id, reader),
               new Authorizer(node, reader),

@@ -35,8 +35,8 @@ final class LocalMembership implements Membership {
   /** Whether the list's group has a leader. */
   volatile boolean isAvailable = true;
 
-  /** Lets the founders report this release, which allows changes. */
-  void upgrade() {
+  /** Lets the founders report their first start, which allows changes. */
+  void startFounders() {
     for (ClusterMember member : list.members()) {
       set(ListChanges.report(list, member.id(), member.name(), Set.of(1L), Set.of()));
     }
@@ -96,6 +96,11 @@ final class LocalMembership implements Membership {
         list.active().stream()
             .map(member -> new MemberStatus(member, true, "", Map.of()))
             .toList());
+  }
+
+  @Override
+  public CompletableFuture<Map<NodeId, Long>> clocks() {
+    return completedFuture(Map.of());
   }
 
   @Override

@@ -8,6 +8,8 @@ import dev.trimaran.raft.kv.machine.KvMachine;
 import dev.trimaran.raft.node.RaftException;
 import dev.trimaran.raft.node.RaftNode;
 import dev.trimaran.raft.node.StateMachine;
+import dev.trimaran.raft.node.model.DiskPriority;
+import dev.trimaran.raft.node.model.Healing;
 import dev.trimaran.raft.node.model.NodeMetrics;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -66,6 +68,36 @@ final class LocalNode implements RaftNode {
     StateMachine.Result result = machine.apply(++index, view().term(), command);
     machine.batchApplied(index);
     return CompletableFuture.completedFuture(result);
+  }
+
+  @Override
+  public CompletableFuture<StateMachine.Result> propose(byte[] command, DiskPriority priority) {
+    return propose(command);
+  }
+
+  @Override
+  public CompletableFuture<Void> changeMembers(View seen, Configuration target) {
+    throw new UnsupportedOperationException("the members are fixed");
+  }
+
+  @Override
+  public Configuration committedConfiguration() {
+    return view().configuration();
+  }
+
+  @Override
+  public void probeLoops(Runnable task) {
+    task.run();
+  }
+
+  @Override
+  public boolean isDiskFull() {
+    return false;
+  }
+
+  @Override
+  public Healing healing() {
+    throw new UnsupportedOperationException("no disk here");
   }
 
   /** Simulates a commit by other nodes. This node applies the command before the next read. */

@@ -15,6 +15,7 @@ import dev.trimaran.raft.kv.machine.KvCommand;
 import dev.trimaran.raft.kv.machine.KvLimits;
 import dev.trimaran.raft.kv.machine.RevisionBump;
 import dev.trimaran.raft.node.RaftException;
+import dev.trimaran.raft.node.model.ClusterMember;
 import dev.trimaran.testsupport.Await;
 import java.io.IOException;
 import java.time.Duration;
@@ -172,25 +173,27 @@ class LoginTest {
   }
 
   @Test
-  void theFirstUserWaitsForAllMembersToBeUpgraded() {
-    AuthClient.Call add = anonymous.open("RoleAdd").send("name: 'r'").finish();
-    anonymous.call("Status", "");
-    assertThat(fixture.node.applied()).isZero();
-    fixture.membership.upgrade();
-    assertThat(add.outcome()).isEqualTo(OK);
+  void theFirstRoleNeedsNoReportFromTheFounders() {
+    assertThat(fixture.membership.list().members()).noneMatch(ClusterMember::hasStarted);
+    assertThat(anonymous.outcome("RoleAdd", "name: 'r'")).isEqualTo(OK);
   }
 
   @Test
   void theInitialRootPasswordEnablesAuthenticationAndIsAppliedOnce() throws Exception {
+    var commit = new CompletableFuture<Void>();
     try (var secured =
-        new ApiFixture(KvLimits.DEFAULT, Optional.of("first"), new HistoryRetention.All())) {
+        new ApiFixture(
+            KvLimits.DEFAULT,
+            Optional.of("first"),
+            new HistoryRetention.All(),
+            node -> node.commit = commit)) {
       AuthClient client = AuthClient.anonymous(secured);
       for (String method : List.of("Range", "UserAdd", "Authenticate", "Watch")) {
         assertThat(client.outcome(method, ""))
             .startsWith("UNAVAILABLE trimaran: node unavailable: waiting for");
       }
       assertThat(secured.api.auth().ready()).isNotDone();
-      secured.membership.upgrade();
+      commit.complete(null);
       secured.api.auth().ready().get(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
       assertThat(client.outcome("Range", READ)).isEqualTo(NO_USER);
       client.login(AuthState.ROOT, "first").call("AuthDisable", "");

@@ -62,7 +62,7 @@ class SnapshotDownloadsTest {
             fixture.node,
             fixture.machine.reader(),
             new Headers(1, LocalNode.SELF, fixture.node),
-            new Proposer(fixture.node, fixture.machine.reader(), limits),
+            new Proposer(fixture.node, limits),
             limits,
             fixture.api.members(),
             new Authorizer(fixture.node, fixture.machine.reader()),

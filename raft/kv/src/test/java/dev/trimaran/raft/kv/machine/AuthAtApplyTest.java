@@ -212,8 +212,8 @@ class AuthAtApplyTest {
   void theCommandsOfANodeNeedNoUser() {
     for (byte[] command :
         List.of(
-            KvCommand.asSystem(store.auth(), Commands.compact(2)),
-            KvCommand.asSystem(store.auth(), alarm(AlarmRequest.AlarmAction.ACTIVATE)),
+            KvCommand.asSystem(Commands.compact(2)),
+            KvCommand.asSystem(alarm(AlarmRequest.AlarmAction.ACTIVATE)),
             KvCommand.leaseCheckpoint(LeaseCheckpointRequest.getDefaultInstance()),
             KvCommand.publishMember(Member.newBuilder().setID(1).build()),
             KvCommand.leaseExpire(1, FOREIGN_LEASE))) {

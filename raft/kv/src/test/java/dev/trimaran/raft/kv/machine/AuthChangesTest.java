@@ -13,7 +13,6 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.base.NodeId;
 import dev.trimaran.raft.client.auth.Permission;
 import dev.trimaran.raft.kv.auth.AuthChange;
 import dev.trimaran.raft.kv.auth.AuthChange.AddRole;
@@ -30,18 +29,12 @@ import dev.trimaran.raft.kv.auth.AuthChange.InitTokenKey;
 import dev.trimaran.raft.kv.auth.AuthChange.RevokePermission;
 import dev.trimaran.raft.kv.auth.AuthChange.RevokeRole;
 import dev.trimaran.raft.kv.auth.AuthState;
-import dev.trimaran.raft.kv.auth.AuthUpgrade;
 import dev.trimaran.raft.kv.auth.AuthUser;
 import dev.trimaran.raft.kv.auth.Caller;
 import dev.trimaran.raft.kv.model.KvError;
-import dev.trimaran.raft.node.member.list.ListChanges;
-import dev.trimaran.raft.node.model.ClusterMember;
-import dev.trimaran.raft.node.model.ClusterMember.State;
-import dev.trimaran.raft.node.model.MemberList;
 import java.io.IOException;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** The management of users and roles, and its formats. */
@@ -189,9 +182,9 @@ class AuthChangesTest {
   }
 
   @Test
-  void commandsAndSnapshotsKeepTheOldFormatUntilAuthIsUsed() throws IOException {
+  void snapshotsHaveNoAuthStateUntilAuthIsUsed() throws IOException {
     byte[] compaction = Commands.compact(1);
-    assertThat(KvCommand.asSystem(store.auth(), compaction)).isSameAs(compaction);
+
     assertThat(KvCommand.asUser(Caller.ANONYMOUS, compaction)).isSameAs(compaction);
     assertRejected(new DeleteUser("a"), KvError.USER_NOT_FOUND);
     byte[] unused = store.snapshot();
@@ -215,30 +208,5 @@ class AuthChangesTest {
                 .replace(" ", ""));
     assertThatThrownBy(() -> store.apply(new byte[] {KvCommand.AUTH_CHANGE, 99}))
         .hasMessageContaining("upgrade this node");
-  }
-
-  @Test
-  void theFirstChangeWaitsUntilEveryFounderHasReportedThisRelease() {
-    MemberList list =
-        new MemberList(
-            1,
-            1,
-            List.of(
-                member(1, State.VOTER, ListChanges.RELEASE),
-                member(2, State.VOTER, 0),
-                member(3, State.LEAVING, 0),
-                member(4, State.REMOVED, 0),
-                member(5, State.JOINING, 0)),
-            List.of());
-
-    assertThat(AuthUpgrade.pending(store.auth(), list).orElseThrow()).contains("from: n2, n3;");
-    assertThat(AuthUpgrade.pending(AuthFixture.enabled().auth(), list)).isEmpty();
-    MemberList upgraded = new MemberList(1, 1, list.members().subList(0, 1), List.of());
-    assertThat(AuthUpgrade.pending(store.auth(), upgraded)).isEmpty();
-  }
-
-  private static ClusterMember member(int id, State state, int release) {
-    return new ClusterMember(
-        new NodeId(id), "n" + id, List.of("n" + id + ":1"), state, release, Set.of(), null);
   }
 }

@@ -158,16 +158,19 @@ final class LocalMember {
         .handle((result, failure) -> reports);
   }
 
-  /** Reads the other voters' clocks. Earlier releases answer as they do to a plain probe. */
+  /** Reads the other voters' clocks. */
   CompletableFuture<Map<NodeId, Long>> clocks(MemberList list) {
     Set<NodeId> peers = new TreeSet<>(list.voters());
     peers.remove(settings.self());
     return probe(peers, CLOCK, settings.electionTimeout())
         .thenApply(reports -> {
           Map<NodeId, Long> clocks = new TreeMap<>();
-          reports.forEach((peer, report) ->
-              clocks.put(
-                  peer, Long.valueOf(report.attributes().getOrDefault(CLOCK_ATTRIBUTE, "0"))));
+          reports.forEach((peer, report) -> {
+            String time = report.attributes().get(CLOCK_ATTRIBUTE);
+            if (time != null) {
+              clocks.put(peer, Long.valueOf(time));
+            }
+          });
           return clocks;
         });
   }

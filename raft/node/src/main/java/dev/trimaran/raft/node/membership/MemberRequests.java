@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 final class MemberRequests {
 
   /**
-   * How many check intervals a change waits for missing release reports. In a cluster that has just
-   * started, the reports race with the first request.
+   * How many check intervals a change waits for the first reports of the founders. In a cluster
+   * that has just started, the reports race with the first request.
    */
   private static final int REPORT_WAITS = 10;
 

@@ -30,7 +30,7 @@ public final class MembershipException extends RuntimeException implements Reque
     NOT_CAUGHT_UP,
     /** The remaining voters would not have a live majority. */
     NO_QUORUM,
-    /** A member has not yet reported a release that supports membership changes. */
+    /** A founder has not yet reported its first start to the member list. */
     UPGRADE_PENDING,
     /** The list has no leader or kept changing concurrently. The change can be retried. */
     UNAVAILABLE,

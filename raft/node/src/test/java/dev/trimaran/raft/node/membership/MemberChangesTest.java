@@ -182,7 +182,7 @@ class MemberChangesTest {
   @Tag("slow")
   void aRollingUpgradeAllowsChangesOnlyAtItsEnd() {
     var cluster = new SimulatedMembers(new Simulation(1), 3);
-    cluster.founders.voters().forEach(cluster::startOldRelease);
+    cluster.founders.voters().forEach(cluster::startWithoutList);
     for (int n = 1; n <= 3; n++) {
       cluster.simulation.run(Duration.ofSeconds(3));
       if (n == 3) {
@@ -202,7 +202,7 @@ class MemberChangesTest {
   @Tag("slow")
   void failedMembersOfTheOldReleaseCanBeRemovedTogether() {
     var cluster = new SimulatedMembers(new Simulation(1), 5);
-    cluster.founders.voters().forEach(cluster::startOldRelease);
+    cluster.founders.voters().forEach(cluster::startWithoutList);
     cluster.simulation.run(Duration.ofSeconds(3));
     cluster.founders.voters().forEach(cluster::crash);
     List.of(id(1), id(2), id(3)).forEach(cluster::start);

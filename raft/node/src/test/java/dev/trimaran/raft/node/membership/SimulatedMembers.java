@@ -145,8 +145,8 @@ final class SimulatedMembers {
     }
   }
 
-  /** Starts a node without the member list, as release 0.2.0 does. */
-  void startOldRelease(NodeId id) {
+  /** Starts a node without the member list, as an application does before it adopts one. */
+  void startWithoutList(NodeId id) {
     RaftGroups host = open(id);
     new TreeSet<>(GROUPS).forEach(group -> startGroup(host, config(id).withGroup(group)));
   }

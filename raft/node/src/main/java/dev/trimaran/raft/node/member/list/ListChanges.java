@@ -32,8 +32,7 @@ import org.jspecify.annotations.Nullable;
  *       groups need only one joint configuration.
  *   <li>After a removal, a majority of the voters must be running each group. The change could
  *       otherwise never commit.
- *   <li>A change waits until every voter that stays has reported {@link #FIRST_RELEASE}. Older
- *       releases take their members from their flags.
+ *   <li>A change waits until every voter that stays has reported the groups in its directory.
  *   <li>A member is removed only after every group has demoted it. Peers reject a removed member,
  *       and a group that still counted it could lose its quorum.
  *   <li>A group's first voters are recorded once. Two different first configurations could elect
@@ -42,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ListChanges {
 
-  /** The first protocol release with this list: 0.3.0. Release 0.2.0, which never reports, is 1. */
+  /** The lowest protocol release that a started member has in a stored list. */
   private static final int FIRST_RELEASE = 2;
 
   /**
@@ -82,7 +81,7 @@ public final class ListChanges {
           Reason.TOO_MANY_MEMBERS,
           "the cluster has the maximum of " + MAX_MEMBERS + " members; remove a member first");
     }
-    requireUpgraded(list, replaces == null ? Set.of() : Set.of(replaces));
+    requireFoundersStarted(list, replaces == null ? Set.of() : Set.of(replaces));
     State state = member.isLearner() ? State.LEARNER : State.JOINING;
     return with(
         list,
@@ -126,7 +125,7 @@ public final class ListChanges {
           Reason.NO_QUORUM, "a cluster needs at least one voter; add another member first");
     }
     if (ids.stream().anyMatch(list.voters()::contains)) {
-      requireUpgraded(list, ids);
+      requireFoundersStarted(list, ids);
     }
     return with(list, leaving);
   }
@@ -214,7 +213,7 @@ public final class ListChanges {
     List<String> checked = MemberSyntax.checkAddresses(addresses);
     ClusterMember member = requireActive(list, id);
     requireFreeAddresses(list, id, checked);
-    requireUpgraded(list, Set.of());
+    requireFoundersStarted(list, Set.of());
     return with(list, List.of(member.withAddresses(checked)));
   }
 
@@ -330,7 +329,11 @@ public final class ListChanges {
         .findFirst();
   }
 
-  private static void requireUpgraded(MemberList list, Set<NodeId> leaving) {
+  /**
+   * A founder's directory of release 0.1.0 or 0.2.0 may have groups that the list does not know
+   * until that founder has reported them. Such groups would not follow a change.
+   */
+  private static void requireFoundersStarted(MemberList list, Set<NodeId> leaving) {
 
     List<String> old =
         list.members().stream()
@@ -342,10 +345,9 @@ public final class ListChanges {
     if (!old.isEmpty()) {
       throw new MembershipException(
           Reason.UPGRADE_PENDING,
-          "members cannot be changed until every member has run release 0.3.0 or later, and these"
-              + " members have not: "
+          "members cannot be changed until every founder has started, and these founders have not: "
               + String.join(", ", old)
-              + "; upgrade and start them, or remove all of them in one request");
+              + "; start them, or remove all of them in one request");
     }
   }
 

@@ -88,7 +88,7 @@ public record Progress(MemberList list, Map<NodeId, NodeReport> reports, GroupNa
     }
     NodeReport report = reports.get(member.id());
     if (report == null) {
-      return member.hasStarted() ? "" : "its first start with release 0.3.0 or later";
+      return member.hasStarted() ? "" : "its first start";
     }
     return missingRoles(member, report);
   }
