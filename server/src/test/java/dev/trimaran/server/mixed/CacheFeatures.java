@@ -102,23 +102,22 @@ final class CacheFeatures {
       Set<String> unused = new TreeSet<>();
       cache.aclCat("write").forEach(command -> unused.add(command.replaceAll("\\|.*", "")));
       lines.forEach(
-          line -> unused.remove(line.replaceAll(" .*", "").toLowerCase(Locale.ROOT)));
+          line -> unused.remove(line.replaceAll("^\\?| .*", "").toLowerCase(Locale.ROOT)));
       assertThat(unused).as("write commands missing from %s", COMMANDS).isSubsetOf(NOT_IN_THE_FILE);
       
-      for (String tag : tags(name)) {
-        String token = "";
+      Set<String> neverRun = new TreeSet<>(lines);
+for (String tag : tags(name)) { String token = "";
         for (String line : lines) {
           
           try {
-            String command = line.replace("@", tag).replace("TOKEN", token);
-            token = send(cache, command.split(" ")).replaceAll("^.*, |]$", "");
+            String command = line.replaceFirst("^\\?", "").replace("@", tag).replace("TOKEN", token);
+            token = send(cache, command.split(" ")).replaceAll("^.*, |]$", ""); neverRun.remove(line);
             
           } catch (JedisDataException e) {
-            throw new AssertionError(line + ": " + e.getMessage(), e);
+            if (!line.startsWith("?") || !e.toString().contains("not allowed in cluster mode")) { throw new AssertionError(line + ": " + e.getMessage(), e); }
           }
         }
-        cache.restore(tag + "restored", 0, cache.dump(tag + "stream"));
-      }
+        cache.restore(tag + "restored", 0, cache.dump(tag + "stream")); } assertThat(neverRun).isEmpty();
       
       return holds(cache, name);
     }
