@@ -131,8 +131,8 @@ class ConfigTest {
   }
 
   @Test
-  void rejectsTwoValuesForAnySetting(@TempDir Path files) throws IOException {
-    Path file = Files.writeString(files.resolve("twice.yaml"), "auth.token-ttl: 5\nauth:\n  token-ttl: 6\n");
+  void rejectsTwoValuesForAnySetting() throws IOException {
+    Path file = Files.writeString(directory.resolve("twice.toml"), "\"auth.token-ttl\" = 5\n[auth]\ntoken-ttl = 6\n");
     assertThatThrownBy(() -> resolve(Map.of(), "--config", file.toString()))
         .hasMessageContaining("auth.token-ttl is set twice");
   }
