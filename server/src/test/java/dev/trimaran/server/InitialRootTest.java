@@ -35,13 +35,15 @@ class InitialRootTest {
   private static final PutRequest PUT = PutRequest.newBuilder().setKey(KEY).build();
 
   /** A serializable read needs no leader, so only the missing password can prevent it. */
-  private static final RangeRequest READ = RangeRequest.newBuilder().setKey(KEY).setSerializable(true).build();
+  private static final RangeRequest READ =
+      RangeRequest.newBuilder().setKey(KEY).setSerializable(true).build();
 
   @TempDir Path root;
 
   @Test
   void servesWhileAFounderHasNeverStartedAndIsNeverOpen() throws IOException {
-    String password = "--auth-root-password-file=" + Files.writeString(root.resolve("pw"), PASSWORD);
+    String password =
+        "--auth-root-password-file=" + Files.writeString(root.resolve("pw"), PASSWORD);
     try (var cluster = new InProcessCluster(root, 3, "--roles=kv", "--bcrypt-cost=4", password)) {
       cluster.start(1);
       Channel first = cluster.channel(1, Port.CLIENT);
@@ -49,14 +51,17 @@ class InitialRootTest {
 
       startAndAwaitRoot(cluster, 2);
       cluster.awaitReady();
-      assertThat(asRoot(first).put(PUT).getHeader().getRevision()).as("revision of the first write").isEqualTo(2);
+      assertThat(asRoot(first).put(PUT).getHeader().getRevision())
+          .as("revision of the first write")
+          .isEqualTo(2);
       assertThat(anonymousErrors(first)).allMatch(error -> error.contains(NO_USER));
       assertThat(cluster.host(1).members().list().members())
           .anyMatch(member -> member.name().equals("n3") && !member.hasStarted());
 
       startAndAwaitRoot(cluster, 3);
       Channel late = cluster.channel(3, Port.CLIENT);
-      assertThat(asRoot(late).range(READ.toBuilder().setSerializable(false).build()).getCount()).isOne();
+      assertThat(asRoot(late).range(READ.toBuilder().setSerializable(false).build()).getCount())
+          .isOne();
     }
   }
 
@@ -64,11 +69,13 @@ class InitialRootTest {
   private static void startAndAwaitRoot(InProcessCluster cluster, int node) throws IOException {
     cluster.start(node);
     Channel channel = cluster.channel(node, Port.CLIENT);
-    Await.until("n" + node + " requires a user", () -> {
-      List<String> errors = anonymousErrors(channel);
-      assertThat(errors).allMatch(error -> error.contains(WAITING) || error.contains(NO_USER));
-      return errors.getFirst().contains(NO_USER);
-    });
+    Await.until(
+        "n" + node + " requires a user",
+        () -> {
+          List<String> errors = anonymousErrors(channel);
+          assertThat(errors).allMatch(error -> error.contains(WAITING) || error.contains(NO_USER));
+          return errors.getFirst().contains(NO_USER);
+        });
   }
 
   private static List<String> anonymousErrors(Channel channel) {
@@ -77,7 +84,8 @@ class InitialRootTest {
             () -> KVGrpc.newBlockingStub(channel).range(READ),
             () -> KVGrpc.newBlockingStub(channel).put(PUT),
             () -> AuthGrpc.newBlockingStub(channel).userAdd(user))
-        .map(InitialRootTest::error).toList();
+        .map(InitialRootTest::error)
+        .toList();
   }
 
   private static String error(Runnable call) {
@@ -92,8 +100,10 @@ class InitialRootTest {
   private static KVGrpc.KVBlockingStub asRoot(Channel channel) {
     var login = AuthenticateRequest.newBuilder().setName("root").setPassword(PASSWORD).build();
     var headers = new Metadata();
-    headers.put(Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER),
+    headers.put(
+        Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER),
         AuthGrpc.newBlockingStub(channel).authenticate(login).getToken());
-    return KVGrpc.newBlockingStub(channel).withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
+    return KVGrpc.newBlockingStub(channel)
+        .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
   }
 }

@@ -1,6 +1,7 @@
 package dev.trimaran.server.agreement;
 
 import dev.trimaran.base.NodeId;
+import dev.trimaran.base.hosting.Release;
 import dev.trimaran.raft.node.Membership;
 import dev.trimaran.raft.node.model.ClusterMember;
 import dev.trimaran.server.config.HostPort;
@@ -18,6 +19,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,6 +27,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,7 +72,12 @@ public final class Agreement implements AutoCloseable {
    * @param isDecided whether later rounds cannot stop this node
    * @param hasQuorum whether enough nodes have answered to form a majority with this node
    */
-  private record Round(Verdict verdict, boolean isOpposed, boolean isDecided, boolean hasQuorum) {}
+  private record Round(
+      PeerAnswers answers,
+      Verdict verdict,
+      boolean isOpposed,
+      boolean isDecided,
+      boolean hasQuorum) {}
 
   /**
    * Creates the checks without asking any node.
@@ -108,7 +116,7 @@ public final class Agreement implements AutoCloseable {
 
   /** Answers {@link Profile#QUESTION}. Does not block. */
   public ByteBuffer answer() {
-    Map<String, String> values = new HashMap<>();
+    Map<String, String> values = new HashMap<>(Map.of(Profile.RELEASE, Release.version()));
     settings.forEach(each -> values.put(each.setting().originalKey(), each.value()));
     return new Profile(servingSinceMs, values, confirmed).encode(identity.get());
   }
@@ -125,20 +133,37 @@ public final class Agreement implements AutoCloseable {
     boolean canBeRejected =
         splitCheck().applies()
             || settings.stream().anyMatch(each -> each.rule() != SharedSetting.Rule.ADVISORY);
-    if (canBeRejected) {
-      awaitAcceptance(members, onWait);
-    }
+    checkReleases(
+        members,
+        canBeRejected
+            ? awaitAcceptance(members, onWait)
+            : PeerAnswers.askProfiles(addresses(config, identity.get(), false), tls));
     servingSinceMs = System.currentTimeMillis();
     Thread.ofPlatform().daemon().name("agreement").start(this::watch);
   }
 
-  private void awaitAcceptance(Membership members, Consumer<String> onWait) throws IOException {
+  /** A member whose profile has no release may run 0.8.0, so the member list's group asks it. */
+  private void checkReleases(Membership members, PeerAnswers answers) throws IOException {
+    Optional<String> oldRelease = answers.oldReleaseError();
+    if (oldRelease.isPresent()) {
+      throw new IOException(oldRelease.get());
+    }
+    members.checkReleases(
+        peers(identity.get(), answers).stream()
+            .filter(peer -> !peer.profile().settings().containsKey(Profile.RELEASE))
+            .map(peer -> peer.identity().self())
+            .collect(Collectors.toSet()));
+  }
+
+  /** Returns the answers of the last round. */
+  private PeerAnswers awaitAcceptance(Membership members, Consumer<String> onWait)
+      throws IOException {
     int graceRounds = GRACE_ROUNDS;
     while (true) {
       Round round = ask();
       String reason = reasonToWait(round.verdict());
       if (reason.isEmpty() && (!round.isOpposed() || graceRounds-- <= 0)) {
-        break;
+        return round.answers();
       }
       if (!reason.isEmpty()) {
         warnOnce("this node does not serve: " + reason);
@@ -167,6 +192,7 @@ public final class Agreement implements AutoCloseable {
       Round round;
       do {
         round = ask();
+        round.answers().oldReleaseError().filter(logged::add).ifPresent(LOG::error);
         if (round.verdict() instanceof Verdict.Stop(String reason)) {
           throw new IOException(reason);
         }
@@ -207,7 +233,7 @@ public final class Agreement implements AutoCloseable {
         case Verdict.Stop(String difference) -> {
           waitsFor = "a restart with the cluster's settings: " + difference;
           return new Round(
-              new Verdict.Stop(difference + ". " + setting.remedy()), false, true, true);
+              answers, new Verdict.Stop(difference + ". " + setting.remedy()), false, true, true);
         }
         case Verdict.Wait wait -> verdict = wait;
         case Verdict.Serve ignored ->
@@ -228,7 +254,7 @@ public final class Agreement implements AutoCloseable {
     confirmed.addAll(withMajority);
     waitsFor = null;
     boolean hasQuorum = 1 + peers.size() > self.list().voters().size() / 2;
-    return new Round(verdict, isOpposed, isDecided, hasQuorum);
+    return new Round(answers, verdict, isOpposed, isDecided, hasQuorum);
   }
 
   /** Returns one answer from each other member. A member may answer at several addresses. */

@@ -60,6 +60,10 @@ final class JoinRules {
   }
 
   Decision decide(PeerAnswers answers) {
+    Optional<String> oldRelease = answers.oldReleaseError();
+    if (oldRelease.isPresent()) {
+      return new Refuse(oldRelease.get());
+    }
     if (answers.members().isEmpty()) {
       return withoutAnswer(answers);
     }
@@ -91,12 +95,7 @@ final class JoinRules {
   }
 
   private Decision withoutAnswer(PeerAnswers answers) {
-    boolean hasOldRelease = !answers.oldReleases().isEmpty();
-    if (hasJoinFlag && hasOldRelease) {
-      return new Wait(
-          "the node at %s runs a release that cannot add members; upgrade all members first"
-              .formatted(answers.oldReleases().getFirst()));
-    }
+
     if (!answers.tlsFailures().isEmpty()
         && (hasJoinFlag || config.cluster().start() != Start.NEW)) {
       return new Wait(
@@ -104,7 +103,7 @@ final class JoinRules {
               .formatted(String.join("; ", answers.failures())));
     }
     boolean rejoins = config.cluster().start() == Start.REJOIN;
-    if (!hasJoinFlag && (!rejoins || hasOldRelease)) {
+    if (!hasJoinFlag && !rejoins) {
       return onFlags(flags);
     }
     if (answers.failures().isEmpty()) {

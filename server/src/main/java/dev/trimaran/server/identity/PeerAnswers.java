@@ -2,6 +2,7 @@ package dev.trimaran.server.identity;
 
 import dev.trimaran.base.tls.Tls;
 import dev.trimaran.io.net.Inquiry;
+import dev.trimaran.raft.node.membership.ReleaseCheck;
 import dev.trimaran.server.config.HostPort;
 import dev.trimaran.server.tls.ServerTls;
 import java.io.EOFException;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * The result of asking several peer addresses for their {@link ClusterFile}.
  *
  * @param members the answers of running members, with the newest member list first
- * @param oldReleases the addresses of nodes whose release does not answer this question
+ * @param oldReleases the addresses of nodes of release 0.1.0 or 0.2.0, which reject the question
  * @param failures for each other address, the reason why there is no answer
  * @param tlsFailures the failed addresses at which a process listens, but TLS prevents an answer
  */
@@ -119,6 +120,11 @@ public record PeerAnswers(
 
   private static PeerAnswers failure(HostPort address, String reason) {
     return new PeerAnswers(List.of(), List.of(), List.of(address + ": " + reason));
+  }
+
+  /** Returns the error for a node that has rejected the question, if there is one. */
+  public Optional<String> oldReleaseError() {
+    return oldReleases.stream().findFirst().map(address -> ReleaseCheck.describe("at " + address));
   }
 
   /** Returns the answer with the newest list among the members of the given cluster. */

@@ -26,11 +26,14 @@ import java.util.Set;
 public record Profile(long servingSinceMs, Map<String, String> settings, Set<String> confirmed) {
   public static final long NOT_SERVING = Long.MAX_VALUE;
 
-  /** The profile of a node that was not asked for one, or whose release has none. */
+  /** The profile of a node that was not asked for one, or that answered without one. */
   public static final Profile UNKNOWN = new Profile(0, Map.of(), Set.of());
 
-  /** The inquiry for a profile. Release 0.3.0 answers it with its cluster file alone. */
+  /** The inquiry for a profile. */
   public static final String QUESTION = "profile?";
+
+  /** The key under which {@link #settings} has the node's release. Release 0.8.0 omits it. */
+  public static final String RELEASE = "release";
 
   public Profile {
     settings = Map.copyOf(settings);

@@ -132,7 +132,9 @@ class ConfigTest {
 
   @Test
   void rejectsTwoValuesForAnySetting() throws IOException {
-    Path file = Files.writeString(directory.resolve("twice.toml"), "\"auth.token-ttl\" = 5\n[auth]\ntoken-ttl = 6\n");
+    Path file =
+        Files.writeString(
+            directory.resolve("twice.toml"), "\"auth.token-ttl\" = 5\n[auth]\ntoken-ttl = 6\n");
     assertThatThrownBy(() -> resolve(Map.of(), "--config", file.toString()))
         .hasMessageContaining("auth.token-ttl is set twice");
   }

@@ -66,7 +66,7 @@ class JoinRulesTest {
 
   @Test
   void anInitialMemberUsesItsFlagsIfNoPeerRespondsOrMembersAreUnchanged() {
-    for (PeerAnswers answers : List.of(answers(), OLD_RELEASE, answers(founded()))) {
+    for (PeerAnswers answers : List.of(answers(), answers(founded()))) {
       assertThat(decide(answers, "--name=n1", FOUNDERS)).isEqualTo(new Run(founded()));
       assertSays(decide(answers, "--name=n1", FOUNDERS, EXISTING), Refuse.class, "is empty, but");
     }
@@ -96,13 +96,18 @@ class JoinRulesTest {
   @Test
   void aJoiningNodeNeverBootstrapsACluster() {
     assertSays(join(answers()), Wait.class, "b:1: Connection refused", "--join");
-    assertSays(join(OLD_RELEASE), Wait.class, "a:1", "upgrade");
   }
 
   @Test
-  void aRejoiningNodeWaitsForAResponseUnlessItsPeersRunAnOldRelease() {
+  void anEmptyNodeRefusesToStartBesideAnOldRelease() {
+    assertSays(join(OLD_RELEASE), Refuse.class, "at a:1", "before 0.8.0");
+    assertSays(decide(OLD_RELEASE, "--name=n1", FOUNDERS), Refuse.class, "before 0.8.0");
+  }
+
+  @Test
+  void aRejoiningNodeWaitsForAResponse() {
     assertSays(decide(answers(), "--name=n1", FOUNDERS, REJOIN), Wait.class, "no member answers");
-    assertThat(decide(OLD_RELEASE, "--name=n1", FOUNDERS, REJOIN)).isEqualTo(new Run(founded()));
+
     PeerAnswers nobodyToAsk = new PeerAnswers(List.of(), List.of(), List.of());
     assertSays(decide(nobodyToAsk, REJOIN), Refuse.class, "no other voter", "--join");
   }

@@ -104,21 +104,28 @@ final class CacheFeatures {
       lines.forEach(
           line -> unused.remove(line.replaceAll("^\\?| .*", "").toLowerCase(Locale.ROOT)));
       assertThat(unused).as("write commands missing from %s", COMMANDS).isSubsetOf(NOT_IN_THE_FILE);
-      
+
       Set<String> neverRun = new TreeSet<>(lines);
-for (String tag : tags(name)) { String token = "";
+      for (String tag : tags(name)) {
+        String token = "";
         for (String line : lines) {
-          
+
           try {
-            String command = line.replaceFirst("^\\?", "").replace("@", tag).replace("TOKEN", token);
-            token = send(cache, command.split(" ")).replaceAll("^.*, |]$", ""); neverRun.remove(line);
-            
+            String command =
+                line.replaceFirst("^\\?", "").replace("@", tag).replace("TOKEN", token);
+            token = send(cache, command.split(" ")).replaceAll("^.*, |]$", "");
+            neverRun.remove(line);
+
           } catch (JedisDataException e) {
-            if (!line.startsWith("?") || !e.toString().contains("not allowed in cluster mode")) { throw new AssertionError(line + ": " + e.getMessage(), e); }
+            if (!line.startsWith("?") || !e.toString().contains("not allowed in cluster mode")) {
+              throw new AssertionError(line + ": " + e.getMessage(), e);
+            }
           }
         }
-        cache.restore(tag + "restored", 0, cache.dump(tag + "stream")); } assertThat(neverRun).isEmpty();
-      
+        cache.restore(tag + "restored", 0, cache.dump(tag + "stream"));
+      }
+      assertThat(neverRun).isEmpty();
+
       return holds(cache, name);
     }
   }

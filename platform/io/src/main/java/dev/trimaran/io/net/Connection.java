@@ -247,7 +247,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   private void answerInquiry(ChannelHandlerContext context, Hello inquiry) {
     ByteBuffer answer = network.answer(inquiry.refusal());
-    String refusal = answer == null ? "this node does not answer inquiries" : "";
+    String refusal = answer == null ? Hello.NO_INQUIRIES : "";
     ChannelFuture sent = send(context, network.hello(inquiry.from(), refusal).encode());
     (answer == null ? sent : send(context, answer)).addListener(ChannelFutureListener.CLOSE);
   }

@@ -37,6 +37,9 @@ record Hello(int version, long clusterId, NodeId from, NodeId to, String refusal
   /** Stands for a node ID that the sender does not know or does not reveal. IDs cannot be zero. */
   static final NodeId ANYONE = new NodeId(-1);
 
+  /** The rejection of an {@link Inquiry} by a node that has no answers. Nodes compare this text. */
+  static final String NO_INQUIRIES = "this node does not answer inquiries";
+
   /** The rejection of a second connection between two nodes that dialed at the same time. */
   static final String ALREADY_CONNECTED = "the two nodes are already connected";
 

@@ -74,9 +74,10 @@ public final class Inquiry {
    * @param timeout the timeout for connecting and for each read. A read over TLS may take at least
    *     {@link #TLS_TIMEOUT}.
    * @param tls the caller's certificate and the CAs of the nodes, or null for clear text
-   * @return the answer, or empty if the node does not answer inquiries
+   * @return the answer, or empty if the node runs a release up to 0.2.0
    * @throws TlsFailure if either side rejects the other's certificate, or only one side uses TLS
-   * @throws IOException if the address cannot be reached or is not the peer port of a node
+   * @throws ProtocolException if the process at the address does not answer inquiries
+   * @throws IOException if the address cannot be reached
    */
   public static Optional<ByteBuffer> ask(
       InetSocketAddress address, String question, Duration timeout, @Nullable Tls tls)
@@ -153,6 +154,9 @@ public final class Inquiry {
     String refusal = Hello.decode(readFrame()).refusal();
     if (refusal.equals(Hello.TLS_REQUIRED)) {
       throw new TlsFailure(refusal, true, null);
+    }
+    if (refusal.equals(Hello.NO_INQUIRIES)) {
+      throw new ProtocolException(refusal);
     }
     if (!refusal.isEmpty()) {
       return Optional.empty();

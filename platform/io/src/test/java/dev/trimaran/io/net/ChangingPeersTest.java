@@ -218,7 +218,8 @@ class ChangingPeersTest {
   @Test
   void answersAnInquiry() throws IOException {
     TcpNetwork a = start(A).network;
-    assertThat(Inquiry.ask(a.address(), "who?", TIMEOUT)).isEmpty();
+    assertThatThrownBy(() -> Inquiry.ask(a.address(), "who?", TIMEOUT))
+        .hasMessage(Hello.NO_INQUIRIES);
     a.answerInquiries(question -> UTF_8.encode(question.repeat(10_000)));
     assertThat(Inquiry.ask(a.address(), "who?", TIMEOUT))
         .contains(UTF_8.encode("who?".repeat(10_000)));

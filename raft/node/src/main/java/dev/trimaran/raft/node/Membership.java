@@ -79,6 +79,16 @@ public interface Membership {
   CompletableFuture<Map<NodeId, Long>> clocks();
 
   /**
+   * Blocks until the given members have answered, for at most a few seconds. Afterward, this node
+   * logs an error for each member that appears with a release before 0.8.0. Call this method once.
+   *
+   * @param running the members that are running, and whose release the caller does not know
+   * @throws IOException if one of them runs a release before 0.8.0
+   * @hidden for Trimaran's own modules
+   */
+  void checkReleases(Set<NodeId> running) throws IOException;
+
+  /**
    * Adds a member. The future completes as soon as the list contains the member; start the new node
    * with the returned ID. The member counts in no quorum until it has caught up.
    */

@@ -1,5 +1,7 @@
 package dev.trimaran.raft.node;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Network;
@@ -19,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -111,6 +114,15 @@ final class RunningMembership implements Membership {
   @Override
   public CompletableFuture<Map<NodeId, Long>> clocks() {
     return runtime.clocks();
+  }
+
+  @Override
+  public void checkReleases(Set<NodeId> running) throws IOException {
+    try {
+      runtime.checkReleases(running).join();
+    } catch (CompletionException e) {
+      throw new IOException(requireNonNull(e.getCause()).getMessage());
+    }
   }
 
   @Override

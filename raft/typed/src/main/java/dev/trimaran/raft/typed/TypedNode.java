@@ -109,6 +109,7 @@ public final class TypedNode<M extends TypedMachine<C, R>, C, R> implements Auto
     try {
       checkStart(type, options, founders, world);
       membership = Membership.start(groups, options.membership());
+      membership.checkReleases(RunningMembers.ofUnknownRelease(membership.list(), options));
       raft = groups.start(options.raft(), replica);
     } catch (IOException | RuntimeException | Error e) {
       try (world;
@@ -199,8 +200,9 @@ public final class TypedNode<M extends TypedMachine<C, R>, C, R> implements Auto
    *     stored, if the directory is empty and the initial state is not deterministic, or if the
    *     options are incomplete
    * @throws IOException if the address or directory is in use, if the directory's data is
-   *     unreadable or belongs to another node, or if the directory is empty and the founders are
-   *     those from before a {@linkplain #restore restore}
+   *     unreadable or belongs to another node, if a running member has a release before 0.8.0, or
+   *     if the directory is empty and the founders are those from before a {@linkplain #restore
+   *     restore}
    */
   public static <M extends TypedMachine<C, R>, C, R> TypedNode<M, C, R> start(
       Class<M> machine, NodeOptions options) throws IOException {

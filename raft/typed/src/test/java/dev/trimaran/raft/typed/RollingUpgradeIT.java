@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -66,9 +67,9 @@ class RollingUpgradeIT {
   private final Map<Integer, Process> processes = new HashMap<>();
 
   /** The release's build has only the CLI's modules, so this module is compiled here. */
-  private String releasedClassPath() throws IOException, InterruptedException {
+  private String releasedClassPath(String release) throws IOException, InterruptedException {
     Process build =
-        new ProcessBuilder("../../.ci/build-release", RELEASE)
+        new ProcessBuilder("../../.ci/build-release", release)
             .redirectError(Redirect.INHERIT)
             .start();
     String launcher = new String(build.getInputStream().readAllBytes(), UTF_8).strip();
@@ -143,8 +144,41 @@ class RollingUpgradeIT {
   }
 
   @Test
+  @Tag("older-releases")
+  void refusesToStartBesideAnOlderReleaseUntilAllNodesHaveStopped() throws Exception {
+    String older = releasedClassPath("0.7.0");
+    for (int id = 1; id <= 3; id++) {
+      start(id, older);
+    }
+    ask(1, "open a");
+    awaitReleases(3, "[3, 3, 3]");
+    String accounts = ask(3, "describe");
+    stop(3);
+
+    start(3, CURRENT);
+    Process refused = requireNonNull(processes.get(3));
+    refused.outputWriter().close();
+    assertThat(refused.waitFor()).isNotZero();
+    assertThat(directory.resolve("3.log")).content().contains("runs a release before 0.8.0");
+
+    start(3, older);
+    assertEveryNodeHas(accounts);
+    awaitReleases(1, "[3, 3, 3]");
+    for (int id = 1; id <= 3; id++) {
+      stop(id);
+    }
+    for (int id = 1; id <= 3; id++) {
+      start(id, CURRENT);
+    }
+    assertEveryNodeHas(accounts);
+    for (int id = 1; id <= 3; id++) {
+      stop(id);
+    }
+  }
+
+  @Test
   void oldNodesReadEverythingAndObjectsStaySharedAfterTheLastUpgrade() throws Exception {
-    String released = releasedClassPath();
+    String released = releasedClassPath(RELEASE);
     for (int id = 1; id <= 3; id++) {
       start(id, released);
     }
@@ -186,7 +220,7 @@ class RollingUpgradeIT {
 
   @Test
   void aNewNodeWithAnEmptyDirectoryLearnsOfOldMembersBeforeItsFirstCommand() throws Exception {
-    String released = releasedClassPath();
+    String released = releasedClassPath(RELEASE);
     start(1, released);
     start(2, released);
     awaitReleases(1, "[3, 3, 0]");

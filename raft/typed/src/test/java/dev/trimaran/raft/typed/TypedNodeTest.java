@@ -1,5 +1,6 @@
 package dev.trimaran.raft.typed;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,7 +9,11 @@ import dev.trimaran.base.tls.Tls;
 import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.pki.CertificateAuthority;
 import dev.trimaran.pki.CertificateRequest;
+import dev.trimaran.raft.node.Membership;
 import dev.trimaran.raft.node.RaftException;
+import dev.trimaran.raft.node.RaftGroups;
+import dev.trimaran.raft.node.member.list.NodeReport;
+import dev.trimaran.raft.node.model.MemberList;
 import dev.trimaran.raft.node.model.NewMember;
 import dev.trimaran.raft.typed.Bank.Accepted;
 import dev.trimaran.raft.typed.Bank.Command;
@@ -66,6 +71,23 @@ class TypedNodeTest {
     try (var node = TypedNode.start(Bank.class, options)) {
       assertThat(node.execute(new Withdraw("ann", 1))).isEqualTo(new Accepted(99));
     }
+  }
+
+  @Test
+  void refusesToStartBesideAMemberThatReportsNoClock() throws IOException {
+    NodeOptions older = options(1, 2);
+    try (var world = older.openWorld();
+        var groups = RaftGroups.open(world.world())) {
+      Membership.start(groups, older.membership());
+      byte[] withoutTime = new NodeReport(Map.of(), "", false, Map.of()).encode();
+      requireNonNull(groups.node(MemberList.GROUP))
+          .onAsk((_, _) -> CompletableFuture.completedFuture(withoutTime));
+
+      assertThatThrownBy(() -> TypedNode.start(Bank.class, options(2, 2)))
+          .isInstanceOf(IOException.class)
+          .hasMessageContainingAll("runs a release before 0.8.0", "Stop all members");
+    }
+    TypedNode.start(Bank.class, options(2, 2)).close();
   }
 
   @Test

@@ -138,6 +138,9 @@ final class LocalMembership implements Membership {
   }
 
   @Override
+  public void checkReleases(Set<NodeId> running) {}
+
+  @Override
   public void addGate(Gate gate) {}
 
   @Override

@@ -175,6 +175,12 @@ final class LocalMember {
         });
   }
 
+  /** Returns whether a member answers a clock probe with a time, or fails if it does not answer. */
+  CompletableFuture<Boolean> reportsClock(NodeId member) {
+    return loop.resume(groups.ask(member, new byte[] {CLOCK}, settings.electionTimeout()))
+        .thenApply(answer -> NodeReport.decode(answer).attributes().containsKey(CLOCK_ATTRIBUTE));
+  }
+
   /** Asks a learner whether it has caught up, and asks this node for comparison. */
   CompletableFuture<Map<NodeId, NodeReport>> probeReadiness(NodeId learner) {
     return probe(List.of(learner), READINESS, settings.electionTimeout().multipliedBy(2))

@@ -140,6 +140,10 @@ public final class MemberRuntime {
     return submit(unused -> local.clocks(list));
   }
 
+  public CompletableFuture<Void> checkReleases(Set<NodeId> running) {
+    return submit(_ -> new ReleaseCheck(settings, local, loop, this::list).start(running));
+  }
+
   public CompletableFuture<ClusterMember> add(NewMember member, @Nullable NodeId replaces) {
     return submit(unused -> requests.add(member, replaces));
   }
