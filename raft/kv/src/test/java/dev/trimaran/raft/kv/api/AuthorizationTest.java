@@ -149,6 +149,7 @@ class AuthorizationTest {
 
   @Test
   void permittedRequestsSucceed() {
+    fixture.membership.startFounders();
     alice.call("LeaseGrant", "ID: 7 TTL: 600");
     alice.call("Put", "key: 'a' lease: 7");
     alice.call("RangeStream", "key: 'a' range_end: 'b'");

@@ -180,14 +180,14 @@ class MemberChangesTest {
 
   @Test
   @Tag("slow")
-  void aRollingUpgradeAllowsChangesOnlyAtItsEnd() {
+  void aClusterThatAdoptsTheListAllowsChangesOnlyAfterTheLastRestart() {
     var cluster = new SimulatedMembers(new Simulation(1), 3);
     cluster.founders.voters().forEach(cluster::startWithoutList);
     for (int n = 1; n <= 3; n++) {
       cluster.simulation.run(Duration.ofSeconds(3));
       if (n == 3) {
         assertThat(cluster.failure(cluster.on(1).add(newMember(4))))
-            .hasMessageContaining("these members have not: n3");
+            .hasMessageContaining("these founders have not: n3");
       }
       cluster.crash(id(n));
       cluster.start(id(n));
@@ -200,7 +200,7 @@ class MemberChangesTest {
 
   @Test
   @Tag("slow")
-  void failedMembersOfTheOldReleaseCanBeRemovedTogether() {
+  void foundersThatNeverReportedCanBeRemovedTogether() {
     var cluster = new SimulatedMembers(new Simulation(1), 5);
     cluster.founders.voters().forEach(cluster::startWithoutList);
     cluster.simulation.run(Duration.ofSeconds(3));
