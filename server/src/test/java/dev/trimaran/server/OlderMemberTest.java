@@ -79,8 +79,7 @@ class OlderMemberTest {
   @Test
   void refusesToStartBesideAMemberThatRejectsTheVersionOfInquiries() throws IOException {
     try (var cluster = new InProcessCluster(root, 2, "--roles=kv")) {
-      cluster.start(2);
-      cluster.stop(2);
+      cluster.startAll().close();
       try (var n1 =
           new ServerSocket(cluster.port(1, Port.PEER), 50, InetAddress.getLoopbackAddress())) {
         Thread.startVirtualThread(() -> rejectHandshakes(n1));
