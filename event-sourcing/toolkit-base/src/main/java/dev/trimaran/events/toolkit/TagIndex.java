@@ -41,7 +41,7 @@ import tools.jackson.databind.node.ObjectNode;
  * applications and releases therefore share one index, and an outdated entry is harmless.
  */
 record TagIndex(EventLog log) {
-  /** Release 0.5.0 skips the records in the streams of handlers. No handler has an empty name. */
+  /** Workers skip the records in the streams of handlers. No handler has an empty name. */
   static final String STREAM = "handler::tags";
 
   private static final String TYPE = "TrimaranLateTags";
@@ -49,12 +49,10 @@ record TagIndex(EventLog log) {
   /** A record covers one block of positions, so a writer can find the entries that exist. */
   private static final int BLOCK_POSITIONS = 256;
 
-  /** An event has at most 64 tags, and the block takes as many tags as a hash. */
+  /** An event has at most 64 tags, and the block takes one of them. */
   private static final int MAX_TAGS = 64;
 
-  /**
-   * A server of release 0.6.0 keeps each distinct tag in memory, and may hold only about 15,000.
-   */
+  /** The number of values of half a hash. */
   private static final int DISTINCT_TAGS = 1 << 12;
 
   private static final int BATCH = 256;
@@ -157,14 +155,13 @@ record TagIndex(EventLog log) {
           .add(entry.position);
     }
     List<ProposedEvent> records = new ArrayList<>();
-    int maxHashes = (keepsTagsOnDisk() ? MAX_TAGS : MAX_TAGS / 2) - 1;
     blocks.forEach((block, positions) -> {
-      for (var batch : batches(List.copyOf(positions.entrySet()), maxHashes)) {
-        Set<String> tags = new TreeSet<>(tagsOf(hashOf(block)));
+      for (var batch : batches(List.copyOf(positions.entrySet()), MAX_TAGS - 1)) {
+        Set<String> tags = new TreeSet<>(singleTag(hashOf(block)));
         ObjectNode data = JsonMapper.shared().createObjectNode();
         ArrayNode rows = data.putArray("entries");
         for (var hash : batch) {
-          tags.addAll(tagsOf(hash.getKey()));
+          tags.addAll(singleTag(hash.getKey()));
           hash.getValue().forEach(rows.addArray().add(hash.getKey())::add);
         }
         records.add(event(TYPE, data, List.copyOf(tags)));
@@ -187,7 +184,6 @@ record TagIndex(EventLog log) {
     for (List<Integer> batch : batches(hashes, BATCH)) {
       List<EventQuery.Item> items = new ArrayList<>();
       for (int hash : batch) {
-        // A wrapper or an import can hide which kind of log the writer had.
         items.add(new EventQuery.Item(List.of(), singleTag(hash)));
         items.add(new EventQuery.Item(List.of(), pairOfTags(hash)));
       }
@@ -236,19 +232,13 @@ record TagIndex(EventLog log) {
     return LateTag.hash("block", Long.toString(block));
   }
 
-  private boolean keepsTagsOnDisk() {
-    return log instanceof PostgresEventLog;
-  }
 
-  private List<String> tagsOf(int hash) {
-    return keepsTagsOnDisk() ? singleTag(hash) : pairOfTags(hash);
-  }
 
   private static List<String> singleTag(int hash) {
     return List.of("trimaran:late-hash:" + hash);
   }
 
-  /** Returns a tag for each half of a hash. About one in 4,000 unrelated records has both tags. */
+  /** Returns a tag for each half of a hash, which releases up to 0.8.0 have stored outside PostgreSQL. About one in 4,000 unrelated records has both tags. */
   private static List<String> pairOfTags(int hash) {
     return Stream.of(hash % DISTINCT_TAGS, hash / DISTINCT_TAGS)
         .distinct()

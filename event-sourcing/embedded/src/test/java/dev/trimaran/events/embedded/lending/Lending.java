@@ -25,8 +25,7 @@ import java.util.List;
 import javax.sql.DataSource;
 
 /**
- * A library that fines late returns. Except for the concurrency, it uses only the API of release
- * 0.4.0, and also runs on its jars.
+ * A library that fines late returns. It also runs on the jars of the last release.
  */
 final class Lending {
   static final Duration PERIOD = Duration.ofSeconds(2);
@@ -43,10 +42,7 @@ final class Lending {
 
   record Returned(String loan) implements Event {}
 
-  /**
-   * Records which release issued the fine. The lease does not show that, because release 0.4.0
-   * still fires deadlines after it has lost the lease.
-   */
+  /** Records which release issued the fine, which the lease does not show. */
   record Fined(String loan, boolean byEarlierRelease) implements Event {}
 
   /** A process screens a loan before it can fine it, so only a repeated command finds a fine. */
@@ -98,17 +94,8 @@ final class Lending {
                         event.loan(),
                         event.toString()));
     boolean isEarlierRelease = isToolkitFrom(args[2]);
-    var fines = fines(isEarlierRelease);
-    var mail =
-        store
-            .handler("mail")
-            .lease(LEASE)
-            .on(Event.class, (event, call) -> mail(database, event, call));
-    if (!isEarlierRelease) {
-      mail.concurrency(CONCURRENCY);
-      fines = fines.concurrency(CONCURRENCY);
-    }
-    mail.start();
+    var fines = fines(isEarlierRelease).concurrency(CONCURRENCY);
+store.handler("mail").lease(LEASE).concurrency(CONCURRENCY).on(Event.class, (event, call) -> mail(database, event, call)).start();
     try (store;
         var unusedLoans = projector.async(loans, 2);
         var unusedFines = store.worker(fines).start()) {

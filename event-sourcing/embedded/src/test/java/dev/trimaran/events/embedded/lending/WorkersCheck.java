@@ -66,7 +66,7 @@ final class WorkersCheck implements AutoCloseable {
       statement.execute(
           "CREATE TABLE mails (arrival SERIAL, key UUID UNIQUE, loan TEXT, event TEXT)");
     }
-    // The earlier release creates the log, so that the deployment has to migrate it.
+    // The earlier release creates the log, as in an existing installation.
     start(earlier.jars(), () -> {});
     this.store = Lending.open(log, false);
   }
@@ -168,7 +168,6 @@ final class WorkersCheck implements AutoCloseable {
   private void check(String phase) throws SQLException {
     int first = checked;
     int fines = 0;
-    int wrongFines = 0;
     try (Connection db = database.getConnection()) {
       for (; checked < loans; checked++) {
         String loan = "loan-" + checked;
@@ -193,17 +192,14 @@ final class WorkersCheck implements AutoCloseable {
         List<Lending.Fined> issued = finesOf(loan);
         assertThat(issued).hasSizeLessThanOrEqualTo(1);
         fines += issued.size();
-        if (!issued.isEmpty() && returned.isBefore(due.minus(MAX_COMMIT_DELAY))) {
-          assertThat(issued.getFirst().byEarlierRelease() && earlier.version().equals("0.4.0"))
-              .as("%s was returned in time, and only release 0.4.0 may fine that", loan)
-              .isTrue();
-          wrongFines++;
+        if (returned.isBefore(due.minus(MAX_COMMIT_DELAY))) {
+assertThat(issued).as("the fines of %s, which was returned in time", loan).isEmpty();
         }
       }
     }
     checkRepeatedCommands(first);
     System.out.printf(
-        "  %s: %s loans, %s fines, %s of them wrongly%n", phase, loans - first, fines, wrongFines);
+        "  %s: %s loans, %s fines%n", phase, loans - first, fines);
   }
 
   /** Only the earlier release may repeat a finished command, and only within the same phase. */

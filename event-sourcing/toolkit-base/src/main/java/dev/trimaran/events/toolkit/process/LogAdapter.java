@@ -26,7 +26,7 @@ abstract class LogAdapter implements Adapter {
   private final List<? extends ProcessListener> listeners;
   private final DueTimes dueTimes = new DueTimes();
   private LagMeter meter;
-  private boolean hasWarned;
+  
 
   LogAdapter(
       WorkerLog streams,
@@ -78,23 +78,7 @@ abstract class LogAdapter implements Adapter {
 
   @Override
   public Result.Observed observe() {
-    Result.Observed observed = lease.observe(WorkerClock.micros(clock.wall().instant()));
-    // The earlier releases record the types of a handler, but not those of a process manager.
-    boolean mayLackTypes =
-        streams.kind() == WorkerLog.Kind.PROCESS || !observed.types().containsAll(settings.types());
-    if (!hasWarned && mayLackTypes && lease.isFromEarlierRelease() && !observed.owner().isEmpty()) {
-      hasWarned = true;
-      logger()
-          .log(
-              Level.WARNING,
-              label()
-                  + " is active on an instance with Trimaran 0.4.0 or earlier. If that instance does"
-                  + " not follow all of "
-                  + settings.types()
-                  + ", it passes over those events:"
-                  + " stop it before you write events of an added type");
-    }
-    return observed;
+    return lease.observe(WorkerClock.micros(clock.wall().instant()));
   }
 
   @Override

@@ -25,8 +25,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
  * those events.
  *
  * <p>PostgreSQL and Trimaran's store reject a client that has seen a lost event, so they never get
- * such a checkpoint. This class serves the other logs: an application's own, and a server of
- * release 0.7.0. It is thread-safe.
+ * such a checkpoint. This class serves the logs without such a guard, such as an application's own. It is thread-safe.
  */
 final class OwnWrites {
 

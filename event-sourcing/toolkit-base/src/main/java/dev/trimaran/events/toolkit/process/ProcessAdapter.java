@@ -171,8 +171,7 @@ final class ProcessAdapter<S, E> extends LogAdapter {
     }
 
     /**
-     * A former holder that runs release 0.7.0 is not fenced, and can fail before it has executed
-     * its late step. If that step has expired a deadline, no later input leads to it. A checkpoint
+     * A log without a guard can lose a holder's claim, and give the claim's revision to the next holder. The former holder then passes the fence, and can fail before it has executed its late step. If that step has expired a deadline, no later input leads to it. A checkpoint
      * must therefore not pass the step, so that the next tenure resumes its process.
      */
     @Override

@@ -180,8 +180,7 @@ final class ProcessRunner<S, E> {
 
   /**
    * Returns the first step of the process's last chain if this holder did not write it, because the
-   * step's commands may not have run. An instance of release 0.7.0 can store a step after it has
-   * lost the lease. So can any instance while 0.7.0 is the new holder.
+   * step's commands may not have run. A former holder can store such a step if a log without a guard has lost that holder's claim.
    */
   private @Nullable RecordedStep lateStep(long unseenFrom) {
     RecordedStep first = history.firstStepFrom(history.chainBefore(history.end()));

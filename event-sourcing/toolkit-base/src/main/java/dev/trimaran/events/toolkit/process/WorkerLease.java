@@ -40,7 +40,6 @@ final class WorkerLease {
   private long writtenAt;
   private long revision = Page.NONE;
   private boolean isRestored;
-  private boolean isFromEarlierRelease;
   private boolean expectsHandover;
   private boolean needsLimit;
 
@@ -79,9 +78,6 @@ final class WorkerLease {
     return joinedAt;
   }
 
-  boolean isFromEarlierRelease() {
-    return isFromEarlierRelease;
-  }
 
   /** Creates the checkpoint if there is none, without acquiring the lease. */
   void prepare() {
@@ -119,7 +115,6 @@ final class WorkerLease {
     }
     ProcessProgress stored = WorkerLog.decode(newest, ProcessProgress.class);
     progress = withDetails(stored);
-    isFromEarlierRelease = stored.details() == null;
     isRestored = newest.position() < restoredEvents;
     event = newest.id();
     revision = newest.revision();
@@ -248,7 +243,6 @@ final class WorkerLease {
     }
     progress = next;
     isRestored = false;
-    isFromEarlierRelease = false;
     joinedAt = Math.min(joinedAt, written.position());
     // The limit is set again each time the stream's length doubles, in case an instance crashed.
     needsLimit = Long.bitCount(revision + 1) == 1;

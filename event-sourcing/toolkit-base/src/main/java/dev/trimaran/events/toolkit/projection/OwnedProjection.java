@@ -55,7 +55,6 @@ final class OwnedProjection extends ProjectionAdapter {
   private boolean hasStaleTables;
   private @Nullable Ownership acquired;
   private boolean ownerReadsLess;
-  private int legacyObservations;
 
   /** The owner's failed event, as a standby has last observed it. */
   private volatile @Nullable Throwable observedFailure;
@@ -152,17 +151,6 @@ final class OwnedProjection extends ProjectionAdapter {
       observeDefects(db, stored, rows);
     }
     CheckpointDetails details = rows.isEmpty() ? null : rows.getFirst().details();
-    // A new owner of this release records its types a moment after it has acquired the lease.
-    if (isStandby && details == null && ++legacyObservations == 10) {
-      logger()
-          .log(
-              Level.WARNING,
-              label()
-                  + " is active on an instance with Trimaran 0.4.0 or earlier. If that instance does"
-                  + " not handle all of "
-                  + settings().types()
-                  + ", rebuild the projection after the deployment");
-    }
     List<String> types = details == null ? settings().types() : details.types();
     Versions versions = details == null ? Versions.UNKNOWN : details.ownerVersions();
     ownerReadsLess =

@@ -50,7 +50,7 @@ class UnreadableEventsTest {
   private Instant now = Instant.EPOCH;
   private int reads;
 
-  /** Release 0.7.0 stores a step without checking who holds the lease. */
+  /** A former holder passes the fence if a log without a guard has lost its claim. */
   private boolean checksHolder = true;
 
   private final EventLog log =
@@ -270,7 +270,7 @@ class UnreadableEventsTest {
   }
 
   @Test
-  void waitingEventsSurviveAStepThatAPausedInstanceOfRelease070StoresLate()
+  void waitingEventsSurviveAStepThatAPausedFormerHolderStoresLate()
       throws InterruptedException {
     write(0, "orders", new Placed("b"));
     write(1, "bank", new Paid("a"));

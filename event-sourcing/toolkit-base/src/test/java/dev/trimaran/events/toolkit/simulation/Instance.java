@@ -56,7 +56,7 @@ final class Instance {
   final int concurrency;
   final WorkerClock clock;
   final Worker worker;
-  final boolean isRelease070;
+  final boolean isRelease080;
   boolean isCrashed;
   boolean isDeleted;
   long lease = -1;
@@ -93,8 +93,8 @@ final class Instance {
     this.world = world;
     this.kind = kind;
     this.release = release;
-    isRelease070 = world.hasRelease070 && world.random.nextBoolean();
-    name = kind + "#" + world.nextIncarnation() + (isRelease070 ? "(0.7.0)" : "");
+    isRelease080 = world.hasRelease080 && world.random.nextBoolean();
+    name = kind + "#" + world.nextIncarnation() + (isRelease080 ? "(0.8.0)" : "");
     concurrency = kind == Shop.Kind.PROJECTION ? 1 : 1 + world.random.nextInt(world.maxConcurrency);
     world.trace(() -> name + " starts with " + release + " and a concurrency of " + concurrency);
     long skewMs = world.injects(Fault.SKEW, 2) ? MAX_AHEAD_MS - world.random.nextInt(3) * 700L : 0;

@@ -138,8 +138,8 @@ final class Shop {
             Projector.of(
                 log, events, world.database.viewOf(instance), options, instance.clock.wall());
         projection = world.usesSql ? inSql(instance.release) : projection;
-        // Earlier releases quarantine the streams of every projection.
-        boolean quarantines = world.hasIndependentStreams || instance.isRelease070;
+
+        boolean quarantines = world.hasIndependentStreams || instance.isRelease080;
         yield ProjectionWorkers.of(
             projector,
             quarantines ? projection.independentStreams() : projection,

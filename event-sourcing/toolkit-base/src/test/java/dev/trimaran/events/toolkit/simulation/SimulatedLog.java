@@ -10,7 +10,6 @@ import dev.trimaran.events.toolkit.log.ForwardingEventLog;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
-import dev.trimaran.events.toolkit.log.StreamAppend;
 import dev.trimaran.events.toolkit.memory.MemoryEventLog;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -31,7 +30,6 @@ import tools.jackson.databind.json.JsonMapper;
  * requests of an instance that has seen a lost event, as PostgreSQL and Trimaran's store do.
  */
 final class SimulatedLog {
-  private static final String HOLDER = "process:shop:holder";
 
   /** The loss of all events from a position on. */
   record Loss(long timeMs, long from) {}
@@ -202,13 +200,6 @@ final class SimulatedLog {
     return writeAt(position) instanceof Write write && write.isLate();
   }
 
-  /** Release 0.7.0 neither writes nor checks the holder's stream. */
-  private AppendResult appendAs(Instance instance, Append append) {
-    List<StreamAppend> kept = new ArrayList<>(append.writes());
-    kept.removeIf(write -> instance.isRelease070 && write.stream().equals(HOLDER));
-    return direct.append(new Append(kept, append.condition()));
-  }
-
   private void recordWrite(Instance instance, RecordedEvent event) {
     boolean isStale = instance.isStale(instance.job());
     boolean isLate = false;
@@ -219,7 +210,7 @@ final class SimulatedLog {
       Write lease = writeAt(written("process:shop").getLast().position());
       isLate = lease == null || !lease.instance().equals(instance);
       world.require(
-          !isLate || isStale || instance.isRelease070 || hasEarlierReleaseFollowed(instance),
+          !isLate || isStale,
           instance.name
               + " stores a "
               + event.type()
@@ -240,18 +231,10 @@ final class SimulatedLog {
             json(previous).at("/details/evidence").equals(json(lease).at("/details/evidence")));
   }
 
-  /** Returns whether release 0.7.0 has written the lease since an instance last did. */
-  private boolean hasEarlierReleaseFollowed(Instance instance) {
-    return written("process:shop").stream()
-        .filter(lease -> lease.position() > instance.lease)
-        .anyMatch(lease ->
-            writeAt(lease.position()) instanceof Write write && write.instance().isRelease070);
-  }
-
   private AppendResult appendFor(Instance instance, Append append) {
     int before = written.size();
     writer = instance.name;
-    AppendResult result = appendAs(instance, append);
+    AppendResult result = direct.append(append);
     writer = "";
     for (RecordedEvent event : List.copyOf(written.subList(before, written.size()))) {
       recordWrite(instance, event);

@@ -48,8 +48,8 @@ final class Simulation implements AutoCloseable {
   /** Whether the log rejects an instance that has seen a lost event. */
   final boolean isGuarded;
 
-  /** Whether some instances store steps and commands without checking who holds the lease. */
-  final boolean hasRelease070;
+  /** Whether some instances quarantine the streams of every projection, as release 0.8.0 does. */
+  final boolean hasRelease080;
 
   /** Whether the definition declares that an ended process ignores all events. */
   final boolean ignoresEventsAfterEnd;
@@ -100,7 +100,7 @@ final class Simulation implements AutoCloseable {
     partitions = pick(List.of(1, 1, 2));
     maxConcurrency = pick(List.of(1, 3, MAX_CONCURRENCY, MAX_CONCURRENCY));
     isGuarded = random.nextBoolean();
-    hasRelease070 = random.nextInt(3) == 0;
+    hasRelease080 = random.nextInt(3) == 0;
     ignoresEventsAfterEnd = seed % 4 == 0;
     usesSql = random.nextInt(4) == 0;
     latest = new Release(has(Fault.ADDED_TYPE), has(Fault.UPCASTER));
@@ -244,7 +244,7 @@ final class Simulation implements AutoCloseable {
     if (kinds.contains(Shop.Kind.PROJECTION)
         && partitions == 1
         && !hasIndependentStreams
-        && !hasRelease070) {
+        && !hasRelease080) {
       checkOrderAcrossStreams();
     }
     erasures.check();

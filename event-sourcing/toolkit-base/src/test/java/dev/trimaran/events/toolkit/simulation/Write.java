@@ -6,7 +6,7 @@ package dev.trimaran.events.toolkit.simulation;
  * @param isStale whether the instance had seen an event that the log had lost, and had not verified
  *     its position since. With a guard, only a checkpoint that has passed a lost position is stale
  * @param isLate whether the event is a step or comes from a command, and another instance had taken
- *     the lease. That is possible only if one of the two runs release 0.7.0
+ *     the lease. That is possible only for a stale write to a log without a guard
  */
 record Write(Instance instance, long timeMs, boolean isStale, boolean isLate) {
 
