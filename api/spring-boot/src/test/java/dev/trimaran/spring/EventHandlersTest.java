@@ -20,7 +20,7 @@ import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.memory.ManualClock;
 import dev.trimaran.events.toolkit.memory.MemoryEventLog;
 import dev.trimaran.events.toolkit.process.Action;
-import dev.trimaran.events.toolkit.process.HandlerAdmin;
+import dev.trimaran.events.toolkit.process.WorkerAdmin;
 import dev.trimaran.events.toolkit.process.HandlerBuilder;
 import dev.trimaran.events.toolkit.process.HandlerCall;
 import dev.trimaran.events.toolkit.process.HandlerWorker;
@@ -136,7 +136,7 @@ class EventHandlersTest {
         .run(context -> {
           await(context, "mail", "a");
           context.stop();
-          assertThat(HandlerAdmin.of(log).status("mail").leased()).isFalse();
+          assertThat(WorkerAdmin.handlers(log).status("mail").leased()).isFalse();
           append("b", new Placed("b"));
           context.start();
           await(context, "mail", "b");
@@ -174,7 +174,7 @@ class EventHandlersTest {
               .start();
       Await.until("the lease", handler::isActive);
     });
-    assertThat(HandlerAdmin.of(log).status("own").leased()).isFalse();
+    assertThat(WorkerAdmin.handlers(log).status("own").leased()).isFalse();
   }
 
   @Test
@@ -192,8 +192,8 @@ class EventHandlersTest {
               "a stuck stream",
               () ->
                   gauge(meters, "stuck") == 1
-                      && !HandlerAdmin.of(log).status("mail").stuck().isEmpty());
-          assertThat(HandlerAdmin.of(log).status("mail").stuck().getFirst().reason())
+                      && !WorkerAdmin.handlers(log).status("mail").stuck().isEmpty());
+          assertThat(WorkerAdmin.handlers(log).status("mail").stuck().getFirst().reason())
               .contains("the mail server is down");
           assertThat(meters.get("trimaran.handler.failures").counter().count()).isPositive();
           context.getBean(Mail.class).down = false;
@@ -494,7 +494,7 @@ class EventHandlersTest {
             context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor()))
         .run(context -> {
           await(context, "invoices", "a");
-          assertThat(HandlerAdmin.of(log).list()).hasSize(2);
+          assertThat(WorkerAdmin.handlers(log).list()).hasSize(2);
           assertThat(context.getBean("plain")).isNotNull();
           assertThatThrownBy(() -> context.getBean("hidden"))
               .hasMessageContainingAll("'hidden'", Recent.class.getName(), "@Lazy(false)");
@@ -540,7 +540,7 @@ class EventHandlersTest {
                         .getFailure()
                         .cause()
                         .hasMessageContainingAll(type.getName() + ".on", problem)));
-    assertThat(HandlerAdmin.of(log).list()).isEmpty();
+    assertThat(WorkerAdmin.handlers(log).list()).isEmpty();
     Applications.runner()
         .withBean(Recent.class)
         .run(context ->

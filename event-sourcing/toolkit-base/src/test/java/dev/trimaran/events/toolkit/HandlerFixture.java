@@ -7,7 +7,7 @@ import dev.trimaran.events.toolkit.log.EventQuery;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.memory.MemoryEventLog;
-import dev.trimaran.events.toolkit.process.HandlerAdmin;
+import dev.trimaran.events.toolkit.process.WorkerAdmin;
 import dev.trimaran.events.toolkit.process.HandlerBuilder;
 import dev.trimaran.events.toolkit.process.HandlerFunction;
 import dev.trimaran.events.toolkit.process.HandlerWorker;
@@ -42,7 +42,7 @@ abstract class HandlerFixture {
   private final List<EventStore> instances = new ArrayList<>();
   final MemoryEventLog log = new MemoryEventLog();
   final EventStore store = instance(log);
-  final HandlerAdmin admin = HandlerAdmin.of(log);
+  final WorkerAdmin admin = WorkerAdmin.handlers(log);
   final List<Integer> handled = new CopyOnWriteArrayList<>();
 
   HandlerFixture() {

@@ -12,7 +12,7 @@ import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.process.HandlerCall;
 import dev.trimaran.events.toolkit.process.HandlerListener;
-import dev.trimaran.events.toolkit.process.HandlerStatus;
+import dev.trimaran.events.toolkit.process.WorkerStatus;
 import dev.trimaran.events.toolkit.process.Stuck;
 import dev.trimaran.events.toolkit.subscription.Backoff;
 import dev.trimaran.testsupport.Await;
@@ -116,11 +116,11 @@ class HandlerRecoveryTest extends HandlerFixture {
     awaitStuck(1);
     down.set(false);
     awaitStuck(0);
-    assertThat(admin.status("mail").lag()).isPositive();
+    assertThat(admin.status("mail").lag().orElseThrow()).isPositive();
     Await.until("the lag is reported", () -> reportedLag.get() > 0);
     proceed.countDown();
     catchUp(worker);
-    assertThat(admin.status("mail").lag()).isZero();
+    assertThat(admin.status("mail").lag()).hasValue(0);
   }
 
   @Test
@@ -192,7 +192,7 @@ class HandlerRecoveryTest extends HandlerFixture {
     Await.until("the renewal fails", () -> first.failure().isPresent());
     catchUp(mail(store).lease(SHORT_LEASE).start());
     store.close();
-    HandlerStatus saved = admin.status("mail");
+    WorkerStatus saved = admin.status("mail");
     proceed.countDown();
     Await.until("the call ends", () -> handled.size() > 3);
     await(ended);

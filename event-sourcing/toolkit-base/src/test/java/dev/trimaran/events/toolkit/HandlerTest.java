@@ -171,7 +171,7 @@ class HandlerTest extends HandlerFixture {
     pay("a", 1);
     await(called);
     worker.close();
-    assertThat(admin.status("mail").lag()).isEqualTo(1);
+    assertThat(admin.status("mail").lag()).hasValue(1);
     assertThat(admin.status("mail").stuck()).isEmpty();
   }
 
@@ -183,7 +183,7 @@ class HandlerTest extends HandlerFixture {
     Await.until(
         "the lease is released", () -> !handled.isEmpty() && !admin.status("mail").leased());
     assertThat(handled).containsExactly(1);
-    assertThat(admin.status("mail").lag()).isEqualTo(1);
+    assertThat(admin.status("mail").lag()).hasValue(1);
   }
 
   @Test

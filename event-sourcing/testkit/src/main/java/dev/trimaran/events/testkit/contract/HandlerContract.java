@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.events.toolkit.EventStore;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
-import dev.trimaran.events.toolkit.process.HandlerAdmin;
-import dev.trimaran.events.toolkit.process.HandlerStatus;
+import dev.trimaran.events.toolkit.process.WorkerAdmin;
+import dev.trimaran.events.toolkit.process.WorkerStatus;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.subscription.Backoff;
 import java.io.IOException;
@@ -54,9 +54,9 @@ public interface HandlerContract extends LogUnderTest {
       assertThat(first.await(Samples.lastPosition(log()), Duration.ZERO)).isFalse();
     }
     store.append(failing, ExpectedRevision.ANY, List.of(new Numbered(4)));
-    var admin = HandlerAdmin.of(log());
-    assertThat(admin.list()).extracting(HandlerStatus::name).contains(name);
-    assertThat(admin.status(name).lag()).isEqualTo(1);
+    var admin = WorkerAdmin.handlers(log());
+    assertThat(admin.list()).extracting(WorkerStatus::name).contains(name);
+    assertThat(admin.status(name).lag()).hasValue(1);
     assertThat(admin.skip(name, failing).reason()).contains("a deliberate failure");
     try (var second = handler.start()) {
       assertThat(second.await(Samples.lastPosition(log()), timeout)).isTrue();

@@ -101,7 +101,7 @@ public final class HandlerBuilder {
   /**
    * Sets the retry policy. By default, a failed event is retried indefinitely, with a delay that
    * grows from 100 ms to 30 seconds. If the attempts run out, the stream waits for {@link
-   * HandlerAdmin} or for the next failover or restart.
+   * WorkerAdmin} or for the next failover or restart.
    */
   public HandlerBuilder retrying(Backoff policy) {
     backoff = Objects.requireNonNull(policy, "policy");

@@ -4,7 +4,7 @@ import dev.trimaran.events.toolkit.context.EventContext;
 
 /**
  * Observes event handlers, for metrics and tracing. The inherited methods receive the handler's
- * name, its {@linkplain HandlerStatus#lag lag} and its number of stuck streams. A listener must be
+ * name, its {@linkplain WorkerStatus#lag lag} and its number of stuck streams. A listener must be
  * thread-safe.
  */
 public interface HandlerListener extends ProcessListener {

@@ -240,10 +240,6 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
     return LogAdapter.lagOf(running.runner().worker());
   }
 
-  /** Same as {@link #isActive}. */
-  public boolean isAtWork() {
-    return isActive();
-  }
 
   /**
    * Returns the stuck processes if this worker is active. A process is stuck when it has failed to

@@ -26,7 +26,7 @@ public interface WorkerAdmin {
     return new LogAdmin(log, WorkerLog.Kind.HANDLER);
   }
 
-  /** Returns an instance for the process managers that have run on a log since release 0.5.0. */
+  /** Returns an instance for the process managers of a log. It lists a process manager whose checkpoint release 0.4.0 stored only after that worker has started again. */
   static WorkerAdmin processes(EventLog log) {
     return new LogAdmin(log, WorkerLog.Kind.PROCESS);
   }
@@ -42,9 +42,7 @@ public interface WorkerAdmin {
    * if this instance lacks the projection's log, and for a checkpoint of release 0.4.0 that lacks
    * the event types.
    */
-  default Optional<Lag> lag(String name) {
-    return Optional.empty();
-  }
+  Optional<Lag> lag(String name);
 
   /**
    * Returns the pending deadlines of a process manager, soonest first. The cost grows with the
@@ -80,9 +78,7 @@ public interface WorkerAdmin {
    *
    * @return the failures that are retried, or an empty list if nothing is stuck
    */
-  default List<Stuck> retryAll(String name) {
-    return status(name).stuck().stream().map(stuck -> retry(name, stuck.key())).toList();
-  }
+  List<Stuck> retryAll(String name);
 
   /**
    * Like {@link #retry}, but omits the failed event or deadline. If a command of a process has
@@ -98,9 +94,7 @@ public interface WorkerAdmin {
    *
    * @return the failures whose inputs are skipped
    */
-  default List<Stuck> skipAll(String name) {
-    return status(name).stuck().stream().map(stuck -> skip(name, stuck.key())).toList();
-  }
+  List<Stuck> skipAll(String name);
 
   /**
    * Makes a worker start again at the first event of the log, even if it is running or had started

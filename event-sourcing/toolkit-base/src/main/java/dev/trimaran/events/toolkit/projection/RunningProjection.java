@@ -40,9 +40,7 @@ public interface RunningProjection extends AutoCloseable {
    *
    * @throws EventLogException if the log fails
    */
-  default Optional<Lag> lag() {
-    return Optional.empty();
-  }
+  Optional<Lag> lag();
 
   /**
    * Returns the failure that blocks the projection or leaves its rows incomplete, if any. The

@@ -9,7 +9,7 @@ import dev.trimaran.events.toolkit.faults.CommitProxy.Loss;
 import dev.trimaran.events.toolkit.faults.Journal.Kind;
 import dev.trimaran.events.toolkit.faults.Posted.Style;
 import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
-import dev.trimaran.events.toolkit.process.HandlerAdmin;
+import dev.trimaran.events.toolkit.process.WorkerAdmin;
 import dev.trimaran.testsupport.Await;
 import dev.trimaran.testsupport.PostgresServer;
 import java.io.IOException;
@@ -161,8 +161,8 @@ final class Scenario implements AutoCloseable {
     try (var log = PostgresEventLog.open(database)) {
       Await.that("the handler has finished")
           .until(
-              () -> HandlerAdmin.of(log).status(Application.HANDLER),
-              status -> status.position() > last && status.lag() == 0 && status.stuck().isEmpty());
+              () -> WorkerAdmin.handlers(log).status(Application.HANDLER),
+              status -> status.position() > last && status.lag().orElseThrow() == 0 && status.stuck().isEmpty());
     }
     instances.executeOnAll(Command.CLOSE_HANDLER);
 

@@ -10,10 +10,9 @@ import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
-import dev.trimaran.events.toolkit.process.HandlerAdmin;
+import dev.trimaran.events.toolkit.process.WorkerAdmin;
 import dev.trimaran.events.toolkit.process.HandlerFunction;
 import dev.trimaran.events.toolkit.process.Stuck;
-import dev.trimaran.events.toolkit.process.WorkerAdmin;
 import dev.trimaran.events.toolkit.projection.JdbcDatabase;
 import dev.trimaran.events.toolkit.projection.Projector;
 import dev.trimaran.events.toolkit.projection.Quarantined;
@@ -232,7 +231,7 @@ class ReleasedPostgresIT {
   @FieldSource("RELEASES")
   void aHandlerRetriesAndSkipsItsStuckStreams(String release) throws Exception {
     try (EventStore store = EventStore.over(open(restore(release, "stuck")), StuckWorkers.EVENTS)) {
-      var admin = HandlerAdmin.of(store.log());
+      var admin = WorkerAdmin.handlers(store.log());
       List<Stuck> stuck = admin.status("mail").stuck();
       assertThat(stuck)
           .extracting(Stuck::key, Stuck::position)

@@ -8,7 +8,7 @@ import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
 import dev.trimaran.events.toolkit.process.Action;
-import dev.trimaran.events.toolkit.process.HandlerAdmin;
+import dev.trimaran.events.toolkit.process.WorkerAdmin;
 import dev.trimaran.events.toolkit.process.HandlerFunction;
 import dev.trimaran.events.toolkit.process.Input;
 import dev.trimaran.events.toolkit.process.ProcessDefinition;
@@ -82,7 +82,7 @@ final class StuckWorkers {
 
   /** Leaves three stuck streams, and a request to skip {@code c2} that has not been executed. */
   private static void failMail(EventStore store) {
-    var admin = HandlerAdmin.of(store.log());
+    var admin = WorkerAdmin.handlers(store.log());
     HandlerFunction<Ordered> send =
         (event, call) -> failOn(Set.of("a2", "b2", "c2"), event.id(), call.idempotencyKey());
     try (var mail = store.handler("mail").on(Ordered.class, send).start()) {
@@ -90,14 +90,14 @@ final class StuckWorkers {
           "three streams are stuck",
           () ->
               mail.isActive()
-                  && admin.list().stream().anyMatch(it -> it.stuck().size() == 3 && it.lag() == 0));
+                  && admin.list().stream().anyMatch(it -> it.stuck().size() == 3 && it.lag().orElseThrow() == 0));
     }
     admin.skip("mail", "order-c");
   }
 
   /** Leaves a stream whose retry of {@code a2} has succeeded, while {@code a3} is still waiting. */
   private static void blockWhileResuming(EventStore store) {
-    var admin = HandlerAdmin.of(store.log());
+    var admin = WorkerAdmin.handlers(store.log());
     var isRepaired = new CountDownLatch(1);
     HandlerFunction<Ordered> ship =
         (event, call) -> {
@@ -112,7 +112,7 @@ final class StuckWorkers {
         () ->
             admin.list().stream()
                 .anyMatch(
-                    it -> it.name().equals("shipping") && it.stuck().size() == 1 && it.lag() == 0));
+                    it -> it.name().equals("shipping") && it.stuck().size() == 1 && it.lag().orElseThrow() == 0));
     isRepaired.countDown();
     Await.until("the stream is resuming", () -> admin.status("shipping").stuck().isEmpty());
   }
