@@ -69,11 +69,9 @@ final class Difference {
    */
   private static String describeChange(Object expected, Object actual) {
     var text = new StringBuilder("\n  - " + expected + "\n  + " + actual);
-    // The delay of a deadline at an instant is only an encoding.
     if (expected.getClass().equals(actual.getClass())
         && expected.getClass().isRecord()
-        && !hasInstant(expected)
-        && !hasInstant(actual)) {
+        ) {
       for (RecordComponent component : expected.getClass().getRecordComponents()) {
         Object wanted = value(component, expected);
         Object got = value(component, actual);
@@ -86,9 +84,6 @@ final class Difference {
     return text.toString();
   }
 
-  private static boolean hasInstant(Object value) {
-    return value instanceof Action.Remind remind && remind.instant().isPresent();
-  }
 
   private static Object value(RecordComponent component, Object record) {
     try {

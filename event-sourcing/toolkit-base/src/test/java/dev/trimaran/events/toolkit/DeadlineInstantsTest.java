@@ -66,7 +66,7 @@ class DeadlineInstantsTest {
     return state;
   }
 
-  private static Remind onDay(String name, int day) {
+  private static Action onDay(String name, int day) {
     return Remind.at(name, NOW.plus(Duration.ofDays(day)));
   }
 
@@ -120,13 +120,10 @@ class DeadlineInstantsTest {
     evolved.clear();
     assertThat(afterDays(400_000)).containsExactly("later");
     assertThat(evolved).containsExactlyInAnyOrderElementsOf(script.get("start"));
-    assertThat(Remind.at("", Instant.MAX).instant()).contains(Instant.MAX);
-    assertThat(new Remind("", Duration.ofSeconds(Long.MIN_VALUE)).instant()).isEmpty();
-    assertThat(new Remind("", Duration.ofSeconds(Long.MAX_VALUE)).instant()).isEmpty();
   }
 
   @Test
-  void storesTheDelayAndDueTimeThatEarlierReleasesRead() throws Exception {
+  void storesTheDelayAndTheDueTimeOfAnInstant() throws Exception {
     start(onDay("renew", 3));
     afterDays(1);
     byte[] step = log.read(Read.stream("process:plan-1")).events().getFirst().event().data();

@@ -136,8 +136,8 @@ final class LendingLibrary {
           (loan, action) ->
               switch (action) {
                 case Action.Remember(Borrower borrower) -> new Loan(borrower, loan.due());
-                case Action.Remind remind ->
-                    new Loan(loan.borrower(), remind.instant().orElseThrow().toString());
+                case Action.RemindAt remind ->
+                    new Loan(loan.borrower(), remind.instant().toString());
                 default -> loan;
               });
 

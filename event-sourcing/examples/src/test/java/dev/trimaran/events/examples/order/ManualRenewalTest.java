@@ -87,7 +87,7 @@ class ManualRenewalTest {
     var plan = new Remember(new Plan(SUBSCRIBED.start(), 1));
     outcome.then(plan, Remind.at("renew", Instant.parse("2026-02-27T23:00:00Z")));
     assertThatThrownBy(() -> outcome.then(plan, Remind.at("renew", Instant.EPOCH)))
-        .hasMessageContaining("+ Remind[deadline=renew, at=2026-02-27T23:00:00Z]")
+        .hasMessageContaining("+ RemindAt[deadline=renew, instant=2026-02-27T23:00:00Z]")
         .hasMessageNotContaining("after");
   }
 

@@ -17,49 +17,21 @@ public sealed interface Action {
    * Sets a deadline: a named timer that sends {@link Input.Expired} to the process. The delay
    * {@code after} is measured from the time of the input that is being handled. An existing
    * deadline with the same name is replaced.
-   *
-   * @param after the delay, unless {@link #instant} is present
    */
   record Remind(String deadline, Duration after) implements Action {
 
-    /**
-     * The delay that encodes the instant 1970-01-01. Another component or kind of action would
-     * break the applications' record patterns and switches, so the delays around minus 220 billion
-     * years stand for instants.
-     */
-    private static final long EPOCH_SECONDS = -7_000_000_000_000_000_000L;
-
-    /**
-     * Sets a deadline at an instant. If the instant precedes the input that is being handled, the
-     * deadline is due at the time of that input. Several such deadlines expire in the order of
-     * their instants.
-     *
-     * <p>The result's {@link #after} is an encoding, not a delay. Use {@link #instant} instead.
-     */
-    public static Remind at(String deadline, Instant instant) {
-      return new Remind(
-          deadline,
-          Duration.ofSeconds(EPOCH_SECONDS + instant.getEpochSecond(), instant.getNano()));
-    }
-
-    /** Returns the instant that was passed to {@link #at}, or empty for a deadline with a delay. */
-    public Optional<Instant> instant() {
-      long seconds = after.getSeconds();
-      if (seconds < EPOCH_SECONDS + Instant.MIN.getEpochSecond()
-          || seconds > EPOCH_SECONDS + Instant.MAX.getEpochSecond()) {
-        return Optional.empty();
-      }
-      return Optional.of(Instant.ofEpochSecond(seconds - EPOCH_SECONDS, after.getNano()));
-    }
-
-    @Override
-    public String toString() {
-      return "Remind[deadline="
-          + deadline
-          + instant().map(at -> ", at=" + at).orElse(", after=" + after)
-          + "]";
+    /** Sets a deadline at an instant instead of after a delay. */
+    public static RemindAt at(String deadline, Instant instant) {
+      return new RemindAt(deadline, instant);
     }
   }
+
+  /**
+   * Like {@link Remind}, but sets the deadline at an instant. If the instant precedes the input that
+   * is being handled, the deadline is due at the time of that input. Several such deadlines expire in
+   * the order of their instants.
+   */
+  record RemindAt(String deadline, Instant instant) implements Action {}
 
   /** Cancels the deadline with this name, if it exists. */
   record Cancel(String deadline) implements Action {}

@@ -257,17 +257,12 @@ final class ProcessInstance<S, E> {
     }
   }
 
-  private static ProcessStep.Entry reminded(Action.Remind remind, Instant now) {
-    Instant instant = remind.instant().orElse(null);
-    if (instant == null) {
-      return new ProcessStep.Entry.Reminded(
-          remind.deadline(), remind.after(), due(now, remind.after()), null);
-    }
-    // With an earlier due time, the deadline could overtake an unreadable event (rule 10), and the
+  private static ProcessStep.Entry reminded(String deadline, Instant instant, Instant now) {
+// With an earlier due time, the deadline could overtake an unreadable event (rule 10), and the
     // delays that its expiry sets would already have passed.
     Instant due = instant.isBefore(now) ? now : instant;
     return new ProcessStep.Entry.Reminded(
-        remind.deadline(), Duration.between(now, due), due, instant);
+        deadline, Duration.between(now, due), due, instant);
   }
 
   private ProcessStep.Entry entry(Action action, Instant now) {
@@ -276,7 +271,8 @@ final class ProcessInstance<S, E> {
         definition.deciderOf(command);
         yield new ProcessStep.Entry.Sent(stream, json.toJson(command));
       }
-      case Action.Remind remind -> reminded(remind, now);
+      case Action.Remind(String deadline, Duration after) -> new ProcessStep.Entry.Reminded(deadline, after, due(now, after), null);
+case Action.RemindAt(String deadline, Instant instant) -> reminded(deadline, instant, now);
       case Action.Cancel(String deadline) -> new ProcessStep.Entry.Cancelled(deadline);
       case Action.Remember(Object fact) -> new ProcessStep.Entry.Remembered(json.toJson(fact));
       case Action.End() -> new ProcessStep.Entry.Ended();

@@ -117,7 +117,7 @@ record ProcessStep(
     record Sent(String stream, VersionedEvent command) implements Entry {}
 
     /**
-     * A deadline. Releases before 0.6.0 ignore {@code instant}, and see the equivalent delay.
+     * A deadline.
      *
      * @param instant the argument of {@link Action.Remind#at}, which precedes {@code due} if it had
      *     passed
