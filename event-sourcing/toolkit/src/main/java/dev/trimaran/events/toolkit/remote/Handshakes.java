@@ -13,29 +13,17 @@ import javax.net.ssl.SSLException;
 /** Creates gRPC's TLS credentials, and explains why a handshake that used them failed. */
 final class Handshakes {
 
-  /**
-   * The origin of each credentials object. {@link RemoteConfig} is a released record, so it can
-   * carry only the credentials, whose class gRPC does not allow to be extended.
-   */
-  private static final Map<ChannelCredentials, Tls> ORIGINS =
-      Collections.synchronizedMap(new WeakHashMap<>());
+  
 
   private Handshakes() {}
 
   static ChannelCredentials credentials(Tls tls) {
-    ChannelCredentials credentials =
-        TlsChannelCredentials.newBuilder()
+    return TlsChannelCredentials.newBuilder()
             .keyManager(tls.keyManager())
             .trustManager(tls.trustManager())
             .build();
-    ORIGINS.put(credentials, tls);
-    return credentials;
   }
 
-  /** Returns empty for clear text, and for credentials that the application created. */
-  static Optional<Tls> origin(ChannelCredentials credentials) {
-    return Optional.ofNullable(ORIGINS.get(credentials));
-  }
 
   /**
    * Returns the reason why either side rejected the handshake. Returns empty for any other failure,

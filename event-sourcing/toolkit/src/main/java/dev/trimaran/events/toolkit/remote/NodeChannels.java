@@ -58,7 +58,7 @@ final class NodeChannels implements AutoCloseable {
             .<ManagedChannel>map(node -> new MonitoredChannel(() -> channel(config, node), config))
             .toList(),
         headers,
-        Handshakes.origin(config.transport()));
+        config.tls());
   }
 
   private static ManagedChannel channel(RemoteConfig config, String node) {

@@ -1,5 +1,6 @@
 package dev.trimaran.events.toolkit.remote;
 
+import dev.trimaran.base.tls.Tls;
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.tls.ClientTls;
 import io.grpc.ChannelCredentials;
@@ -17,13 +18,14 @@ import java.util.Optional;
  *
  * @param nodes the addresses of one or more cluster nodes, each as {@code host:port}
  * @param transport the gRPC channel credentials, either plaintext or TLS
+ * @param tls the settings from which {@code transport} was created, which explain a rejected handshake; empty for plaintext and for the application's own credentials
  * @param login the user name and password, if the cluster requires authentication
  * @param timeout the total timeout of a call, including all retries
  * @param attemptTimeout how long to wait for one node before trying the next
  */
 public record RemoteConfig(
     List<String> nodes,
-    ChannelCredentials transport,
+    ChannelCredentials transport, Optional<Tls> tls,
     Optional<Login> login,
     Duration timeout,
     Duration attemptTimeout) {
@@ -60,7 +62,7 @@ public record RemoteConfig(
   public static RemoteConfig of(String nodes) {
     return new RemoteConfig(
         Arrays.asList(nodes.split(",")),
-        InsecureChannelCredentials.create(),
+        InsecureChannelCredentials.create(), Optional.empty(),
         Optional.empty(),
         Duration.ofSeconds(10),
         Duration.ofSeconds(3));
@@ -85,7 +87,7 @@ public record RemoteConfig(
   /** Returns a copy that authenticates with the given user name and password. */
   public RemoteConfig withLogin(String user, String password) {
     return new RemoteConfig(
-        nodes, transport, Optional.of(new Login(user, password)), timeout, attemptTimeout);
+        nodes, transport, tls, Optional.of(new Login(user, password)), timeout, attemptTimeout);
   }
 
   /**
@@ -127,21 +129,22 @@ public record RemoteConfig(
 
   /** Like {@link #withTlsFiles}, for the settings that all of Trimaran's clients share. */
   public RemoteConfig withClientTls(ClientTls files) throws IOException {
-    return withTransport(Handshakes.credentials(files.load()));
+    Tls loaded = files.load();
+return new RemoteConfig(nodes, Handshakes.credentials(loaded), Optional.of(loaded), login, timeout, attemptTimeout);
   }
 
   /** Returns a copy that uses the given gRPC credentials. */
   public RemoteConfig withTransport(ChannelCredentials credentials) {
-    return new RemoteConfig(nodes, credentials, login, timeout, attemptTimeout);
+    return new RemoteConfig(nodes, credentials, Optional.empty(), login, timeout, attemptTimeout);
   }
 
   /** Returns a copy with the given total timeout per call. */
   public RemoteConfig withTimeout(Duration newTimeout) {
-    return new RemoteConfig(nodes, transport, login, newTimeout, attemptTimeout);
+    return new RemoteConfig(nodes, transport, tls, login, newTimeout, attemptTimeout);
   }
 
   /** Returns a copy with the given timeout per attempt. */
   public RemoteConfig withAttemptTimeout(Duration newTimeout) {
-    return new RemoteConfig(nodes, transport, login, timeout, newTimeout);
+    return new RemoteConfig(nodes, transport, tls, login, timeout, newTimeout);
   }
 }
