@@ -174,18 +174,15 @@ class SnapshotContractIT {
   private void snapshotWithoutRecord(long amount) {
     RecordedEvent last = log.read(Read.stream(stream)).events().getLast();
     var scratch = new MemoryEventLog();
-    new SnapshotStore(scratch, SUMS)
-        .save(
-            stream,
-            new Snapshot<>(
-                new Sum(amount),
-                last.revision(),
-                last.id(),
-                last.position(),
-                new KnownCommands(),
-                null));
-    RecordedEvent saved = snapshotsIn(scratch).getLast();
-    write(saved.stream(), "Snapshot", new String(saved.event().data(), StandardCharsets.UTF_8));
+    var writer = EventStore.over(scratch, euros).keeping(SUMS);
+writer.append(stream, ExpectedRevision.ANY, List.of(new Paid(amount)));
+writer.snapshot(stream, SUM);
+String data =
+"""
+        {"state":{"amount":%s},"revision":%s,"event":"%s","position":%s,\
+        "commands":"","all":true,"format":1}"""
+.formatted(amount, last.revision(), last.id(), last.position());
+write(snapshotsIn(scratch).getLast().stream(), "Snapshot", data);
   }
 
   @Test

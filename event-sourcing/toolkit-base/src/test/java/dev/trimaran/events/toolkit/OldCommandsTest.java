@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.events.toolkit.snapshot.ReleasedSnapshots;
 import dev.trimaran.events.toolkit.decider.Decider;
 import dev.trimaran.events.toolkit.limits.EventIds;
 import dev.trimaran.events.toolkit.log.Append;
@@ -59,7 +60,7 @@ class OldCommandsTest {
           (count, event) -> new Count(count.events() + 1));
 
   private final MemoryEventLog memory = new MemoryEventLog();
-  private final SnapshotStore released = new SnapshotStore(memory, COUNTS);
+  private final ReleasedSnapshots released = new ReleasedSnapshots(memory, COUNTS, STREAM, COUNTER.initial());
   private Consumer<String> beforeRead = stream -> {};
   private Consumer<String> beforeWrite = stream -> {};
   private int pageSize = Read.MAX_EVENTS;
@@ -117,22 +118,17 @@ class OldCommandsTest {
 
   /** Extends the list as release 0.5.0 does, and drops the snapshot's metadata. */
   private void releasedSnapshotAfter(int commands) {
-    Snapshot<Count> old = released.load(STREAM, COUNTER.initial());
-    KnownCommands known = old == null ? new KnownCommands() : old.commands();
-    for (int i = 0; i < commands; i++) {
-      known.add(eventOf(executed + i));
+    List<UUID> added = new ArrayList<>();
+for (int i = 0; i < commands; i++) {
+added.add(eventOf(executed + i));
     }
     execute(commands);
     RecordedEvent last = memory.read(Read.stream(STREAM).from(executed - 1)).events().getFirst();
     released.save(
-        STREAM,
         new Snapshot<>(
-            new Count(executed), last.revision(), last.id(), last.position(), known, null));
+            new Count(executed), last.revision(), last.id(), last.position()), added);
   }
 
-  private KnownCommands listed() {
-    return requireNonNull(released.load(STREAM, COUNTER.initial())).commands();
-  }
 
   private void truncate() {
     memory.truncate(STREAM, executed - 1);
@@ -171,7 +167,7 @@ class OldCommandsTest {
     }
     assertRecognized(1);
     assertCheap();
-    assertThat(listed().isComplete()).as("release 0.5.0 must search the stream").isFalse();
+    assertThat(released.listed().isComplete()).as("the list omits indexed IDs").isFalse();
     assertThat(memory.read(Read.matching(EventQuery.ALL)).events())
         .flatMap(store.events()::read)
         .hasSize(1);
@@ -236,8 +232,8 @@ class OldCommandsTest {
     releasedSnapshotAfter(1000);
     truncate();
     snapshotAfter(300);
-    snapshotAfter(KnownCommands.MAX_IDS - 1300);
-    assertThat(listed().contains(eventOf(0))).isTrue();
+    snapshotAfter(ReleasedSnapshots.MAX_IDS - 1300);
+    assertThat(released.listed().ids()).contains(eventOf(0).getLeastSignificantBits());
     snapshotAfter(1010);
     assertCheap();
     assertRecognized(97);

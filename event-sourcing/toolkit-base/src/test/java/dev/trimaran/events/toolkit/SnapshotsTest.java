@@ -3,6 +3,7 @@ package dev.trimaran.events.toolkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.events.toolkit.snapshot.ReleasedSnapshots;
 import dev.trimaran.events.toolkit.decider.Decider;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.ContentType;
@@ -195,11 +196,9 @@ class SnapshotsTest {
 
     var lost =
         new Snapshot<Account>(
-            new Account.Used(-1, 16), 15, new UUID(0, 1), 99, new KnownCommands(), null, -1);
-    assertThat(
-            new SnapshotStore(memory, Snapshots.of(Account.class, SnapshotPolicy.everyEvents(10)))
-                .save("account-1", lost))
-        .isTrue();
+            new Account.Used(-1, 16), 15, new UUID(0, 1), 99);
+var settings = Snapshots.of(Account.class, SnapshotPolicy.everyEvents(10));
+new ReleasedSnapshots(memory, settings, "account-1", ACCOUNT.initial()).save(lost, List.of());
 
     assertThat(store.state("account-1", ACCOUNT)).isEqualTo(before);
   }
@@ -375,7 +374,7 @@ class SnapshotsTest {
     UUID id = UUID.randomUUID();
     store.handle("account-1", ACCOUNT, 1, id);
     List<ProposedEvent> others = new ArrayList<>();
-    for (int i = 0; i < KnownCommands.MAX_IDS; i++) {
+    for (int i = 0; i < ReleasedSnapshots.MAX_IDS; i++) {
       UUID other = UUID.nameUUIDFromBytes(("other " + i).getBytes(StandardCharsets.UTF_8));
       others.add(
           new ProposedEvent(
@@ -393,21 +392,4 @@ class SnapshotsTest {
     assertThat(store.handle("account-1", ACCOUNT, 1, UUID.randomUUID()).events()).hasSize(1);
   }
 
-  @Test
-  void theSnapshotStoreCountsFailedWrites() {
-    var failing = new FailingLog(new MemoryEventLog());
-    var settings = Snapshots.of(Account.class, SnapshotPolicy.EXPLICIT);
-    var keeping = EventStore.over(failing, JsonEvents.of(Deposited.class)).keeping(settings);
-    keeping.handle("account-1", ACCOUNT, 5);
-    keeping.snapshot("account-1", ACCOUNT);
-    var snapshots = new SnapshotStore(failing, settings);
-    assertThat(snapshots.keeps(new Account.Empty())).isTrue();
-    assertThat(snapshots.keeps(new Other.Account(0))).isFalse();
-    var saved = Objects.requireNonNull(snapshots.load("account-1", ACCOUNT.initial()));
-    assertThat(snapshots.failures()).isZero();
-
-    failing.failing = "snapshot-";
-    assertThat(snapshots.save("account-1", saved)).isFalse();
-    assertThat(snapshots.failures()).isEqualTo(1);
-  }
 }

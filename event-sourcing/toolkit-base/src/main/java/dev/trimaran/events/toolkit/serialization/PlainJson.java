@@ -8,6 +8,8 @@ import tools.jackson.databind.json.JsonMapper;
  * A Jackson mapper that converts unannotated records to and from JSON without loss. Unknown fields
  * are ignored when reading. If a component's type is a sealed interface, its JSON object gets an
  * extra field, {@code kind}, that names the implementing record.
+ *
+ * @hidden for the toolkit's own packages and the test kit
  */
 public final class PlainJson {
 

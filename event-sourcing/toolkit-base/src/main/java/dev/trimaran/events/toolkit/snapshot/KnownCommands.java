@@ -20,27 +20,21 @@ import java.util.UUID;
  * events. To save space, only the low 64 bits of each event id are stored. Two of those bits are
  * the same in every id.
  */
-public final class KnownCommands {
+final class KnownCommands {
 
   /**
    * The maximum number of ids. This many ids occupy 128 KiB. Beyond the limit, the oldest id is
    * evicted.
    */
-  public static final int MAX_IDS = 16_384;
+  static final int MAX_IDS = 16_384;
 
   private final Set<Long> ids = new LinkedHashSet<>();
   private boolean complete = true;
 
-  /** Creates an empty set. */
-  public KnownCommands() {}
 
-  KnownCommands(byte[] saved, boolean complete) {
-    ids.addAll(decode(saved));
-    this.complete = complete;
-  }
 
   /** Adds an event id. Ids that are not version 3 UUIDs are ignored. */
-  public void add(UUID event) {
+  void add(UUID event) {
     if (event.version() != 3 || !ids.add(event.getLeastSignificantBits())) {
       return;
     }
@@ -52,15 +46,11 @@ public final class KnownCommands {
     }
   }
 
-  public boolean contains(UUID event) {
-    return ids.contains(event.getLeastSignificantBits());
-  }
 
   /**
-   * Returns whether the set is complete, that is, no id has been evicted. If the set is incomplete,
-   * an id can be in the stream even though {@link #contains} returns false.
+   * Returns whether the set is complete, that is, no id has been evicted. 
    */
-  public boolean isComplete() {
+  boolean isComplete() {
     return complete;
   }
 

@@ -1,5 +1,6 @@
 package dev.trimaran.events.toolkit.snapshot;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import dev.trimaran.events.toolkit.limits.StreamMetadata;
 import dev.trimaran.events.toolkit.limits.SubjectMetadata;
 import dev.trimaran.events.toolkit.log.Append;
@@ -30,6 +31,8 @@ import tools.jackson.databind.node.ObjectNode;
  * Stores snapshots in the log. Each stream has a companion stream for its snapshots, such as {@code
  * snapshot-Account.1f2e3d4c-account-7}. The name includes a hash of the state's schema, so two
  * application versions that run concurrently do not overwrite each other's snapshots.
+ *
+ * @hidden for the toolkit's own packages
  */
 public final class SnapshotStore {
 
@@ -60,7 +63,7 @@ public final class SnapshotStore {
 
   private final EventLog log;
   private final Snapshots snapshots;
-  private final AtomicLong failures = new AtomicLong();
+  private final AtomicBoolean hasLoggedFailure = new AtomicBoolean();
 
   public SnapshotStore(EventLog log, Snapshots snapshots) {
     this.log = log;
@@ -75,10 +78,6 @@ public final class SnapshotStore {
     return snapshots;
   }
 
-  /** Returns whether snapshots are configured for the type of this state. */
-  public boolean keeps(Object state) {
-    return snapshots.of(state) != null;
-  }
 
   /** Returns whether a snapshot of this state is due; see {@link SnapshotPolicy#isDue}. */
   public boolean isDue(Object state, long events, long bytes) {
@@ -86,37 +85,8 @@ public final class SnapshotStore {
     return kind != null && kind.policy().isDue(events, bytes);
   }
 
-  /**
-   * Returns the latest snapshot of a stream, or null if there is no readable snapshot. The snapshot
-   * is not compared with the stream or with the current upcasters. A snapshot with several data
-   * subjects is not returned.
-   *
-   * @param initial the decider's initial state, which determines the state type
-   */
-  public <S> @Nullable Snapshot<S> load(String stream, S initial) {
-    Snapshots.TypeSettings kind = snapshots.of(initial);
-    return kind == null ? null : load(kind, kind.key(), stream);
-  }
 
-  /**
-   * Returns the latest snapshot in the legacy format (version 1 of the JSON mapper), or null if
-   * there is none. The legacy format may have altered some values. Use such a snapshot only if the
-   * stream has been truncated, so that the state cannot be rebuilt from the events.
-   */
-  public <S> @Nullable Snapshot<S> loadFormer(String stream, S initial) {
-    Snapshots.TypeSettings kind = snapshots.of(initial);
-    String key = kind == null ? null : kind.legacyKey();
-    return kind == null || key == null ? null : load(kind, key, stream);
-  }
 
-  private <S> @Nullable Snapshot<S> load(Snapshots.TypeSettings kind, String key, String stream) {
-    StoredSnapshot stored =
-        StoredSnapshot.newest(log, stream, log.read(StoredSnapshot.readNewest(key, stream)));
-    // The result could not name several subjects, so saving it again would evade their erasure.
-    return stored == null || stored.splitKey() != null
-        ? null
-        : decode(kind, stored, ValueMapper.DEFAULT);
-  }
 
   /**
    * Returns whether a snapshot has the fields of the state's type. Its key usually proves that, but
@@ -159,8 +129,8 @@ public final class SnapshotStore {
 
   /** Logs a failure, which only costs time as long as the stream has its events. */
   void logFailure(String reason) {
-    long earlier = failures.getAndIncrement();
-    var level = earlier == 0 ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG;
+    boolean isFirst = !hasLoggedFailure.getAndSet(true);
+var level = isFirst ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG;
     LOG.log(level, "cannot use a snapshot because {0}", reason);
   }
 
@@ -173,38 +143,6 @@ public final class SnapshotStore {
     LOG.log(snapshots.recordWarning(topic), message);
   }
 
-  /**
-   * Saves a snapshot. Failures are logged instead of thrown, so that they do not affect the command
-   * that triggered the snapshot.
-   *
-   * @return whether the snapshot was saved
-   */
-  public <S> boolean save(String stream, Snapshot<S> snapshot) {
-    Snapshots.TypeSettings kind = snapshots.of(snapshot.state());
-    if (kind == null) {
-      return false;
-    }
-    String name = StoredSnapshot.streamOf(kind.key(), stream);
-    try {
-      var saved =
-          new StoredSnapshot.Saved(
-              StateJson.of(snapshot.state(), kind.type(), ValueMapper.DEFAULT).tree(),
-              snapshot.revision(),
-              snapshot.event(),
-              snapshot.position(),
-              snapshot.commands().save(),
-              snapshot.commands().isComplete(),
-              StoredSnapshot.FORMAT);
-      byte[] data = PlainJson.MAPPER.writeValueAsBytes(saved);
-      byte[] subject =
-          SubjectMetadata.derived(Subject.metadata(snapshot.subject()), snapshot.derivedFrom());
-      List<ProposedEvent> events = event(name + snapshot.event(), stream, data, subject);
-      return write(Append.to(name, ExpectedRevision.ANY, events)) == Outcome.SAVED;
-    } catch (RuntimeException e) { // from the store, the mapper or the state's own code
-      logSaveFailure(kind, stream, e);
-      return false;
-    }
-  }
 
   Outcome replace(
       Snapshots.TypeSettings kind,
@@ -253,7 +191,6 @@ public final class SnapshotStore {
       try {
         log.append(Append.limit(name, 1));
       } catch (EventLogException e) {
-        failures.incrementAndGet();
         warnOnce(
             "limit",
             "stream "
@@ -267,7 +204,6 @@ public final class SnapshotStore {
 
   /** Warns once for each kind of failure, so that an outage does not hide an oversized state. */
   private void logSaveFailure(Snapshots.TypeSettings kind, String stream, RuntimeException cause) {
-    failures.incrementAndGet();
     warnOnce(
         kind.key() + " " + (cause instanceof EventLogException known ? known.kind() : "state"),
         "the snapshot of stream "
@@ -357,15 +293,9 @@ public final class SnapshotStore {
             List.of(StoredSnapshot.tagOf(stream))));
   }
 
-  /** Returns the number of snapshots that could not be written or read. */
-  public long failures() {
-    return failures.get();
-  }
 
   /**
    * Returns a request for the snapshots of a stream, including those that have been replaced.
-   *
-   * @hidden for the toolkit's own packages
    */
   public static Read readAll(String stream) {
     return TruncatedStream.query(List.of(StoredSnapshot.tagOf(stream))).upToDate();

@@ -33,13 +33,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The same exception is thrown if events after the snapshot are gone too, or if the stream has
  * no snapshot; see {@link #replayingRemainingEvents}.
  *
- * <p>Do not truncate streams while a release before 0.6.0 shares the log. Such a release recognizes
- * only a snapshot's last 256 event IDs once their events are gone, and cannot read a snapshot with
- * several data subjects. Its snapshots do not record their upcasters.
- *
  * <p>A state that contains classes other than records, enums and JDK types stores all their fields,
  * except transient ones. Its snapshots from release 0.7.0 or earlier are used only if they are the
- * only copy, and have exactly those fields. Such a release cannot use the new snapshots.
+ * only copy, and have exactly those fields. 
  *
  * <p>A snapshot of another schema is found by a query, which needs permission to read all events.
  * If a release before 0.6.0 saved it, it is found only if its schema has one of the three previous
@@ -68,9 +64,6 @@ public final class Snapshots {
    * is the part of such a stream's name that identifies the state type and its schema.
    *
    * @param key the key of snapshots written with the current schema and JSON mapper
-   * @param legacyKey the key of snapshots that earlier releases wrote with version 1 of the JSON
-   *     mapper, which may have altered values. It is null if version 1 preserved this type exactly,
-   *     because old and new snapshots then use the same key
    * @param knownKeys all keys of this snapshot version and of the previous ones
    * @param readableKeys all keys of this snapshot version
    * @param unverifiedKeys the keys whose hash does not describe all fields of the state
@@ -78,7 +71,7 @@ public final class Snapshots {
   record TypeSettings(
       Class<?> type,
       String key,
-      @Nullable String legacyKey,
+      
       List<String> knownKeys,
       Set<String> readableKeys,
       Set<String> unverifiedKeys,
@@ -124,10 +117,9 @@ public final class Snapshots {
     if (!StateSchema.hash(state, version).equals(StateSchema.formerHash(state, version))) {
       unverified.addAll(keys.subList(StateSchema.isOpen(state) ? 0 : 1, keys.size()));
     }
-    String legacyKey = PlainJson.wasExact(state) ? null : keys.getLast();
     return and(
         new TypeSettings(
-            state, keys.getFirst(), legacyKey, known, Set.copyOf(keys), unverified, policy));
+            state, keys.getFirst(),  known, Set.copyOf(keys), unverified, policy));
   }
 
   /** Returns the current key, followed by the keys that earlier releases used. */

@@ -151,9 +151,6 @@ record StoredSnapshot(
         state,
         data.revision(),
         data.event(),
-        data.position(),
-        new KnownCommands(data.commands(), data.all()),
-        Subject.of(event),
-        event.position());
+        data.position());
   }
 }
