@@ -104,10 +104,15 @@ class ReleasedDeploymentIT {
     return "c0412c9";
   }
 
-  @BeforeEach
+  /** The functions of release 0.8.0 need no migration. */
+PostgresEventLog open(DataSource restored) {
+return PostgresEventLog.builder(restored).createSchema(false).open();
+}
+
+@BeforeEach
   void restore() throws Exception {
     database = fixture.pool(ReleasedDatabase.restore(release()));
-    log = PostgresEventLog.builder(database).createSchema(false).open();
+    log = open(database);
     store = fixture.closing(EventStore.over(log, EVENTS));
   }
 
@@ -129,7 +134,7 @@ class ReleasedDeploymentIT {
   }
 
   @Test
-  void theReleasedFunctionsCheckCommandIdsAndRevisions() throws Exception {
+  void theFunctionsCheckCommandIdsAndRevisions() throws Exception {
     var repeated =
         store.handle(
             "cart-1", ExpectedRevision.NO_STREAM, TOTAL, new Added("1", 300), FIRST_COMMAND);

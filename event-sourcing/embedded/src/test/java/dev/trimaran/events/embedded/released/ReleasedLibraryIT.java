@@ -64,7 +64,7 @@ class ReleasedLibraryIT {
   void continuesInPostgres() throws Exception {
     try (var fixture = new LogFixture(LogKind.POSTGRES)) {
       DataSource database = fixture.pool(ReleasedDatabase.restore(RELEASE));
-      check(PostgresEventLog.builder(database).createSchema(false).open(), database);
+      check(PostgresEventLog.open(database), database);
       String erasedAddresses =
           "SELECT stream FROM trimaran.events"
               + " WHERE position('m2@' IN data || metadata) + position('m9@' IN data || metadata) > 0";

@@ -3,6 +3,7 @@ package dev.trimaran.events.testkit.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Test;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.trimaran.events.toolkit.EventStore;
 import dev.trimaran.events.toolkit.decider.Decider;
@@ -47,15 +48,11 @@ class PostgresFailoverIT {
     return PostgresEventLog.builder(database).createSchema(false).timeout(Await.TIMEOUT).open();
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void dropsConnectionsToAStandbyAndRejectsDecisionsBasedOnLostEvents(
-      boolean isMigrated, @TempDir Path first, @TempDir Path second) throws Exception {
+  @Test
+void dropsConnectionsToAStandbyAndRejectsDecisionsBasedOnLostEvents( @TempDir Path first, @TempDir Path second) throws Exception {
     try (PostgresServer primary = PostgresServer.start(first, FreePorts.pick(), "fsync=off")) {
       primary.execute(
-          isMigrated
-              ? PostgresEventLog.schemaSql("trimaran")
-              : ReleasedSchemaIT.script("trimaran"));
+          PostgresEventLog.schemaSql("trimaran"));
       route.setUrl(primary.url());
       PostgresEventLog unaffected = open(route);
       unaffected.append(one(ExpectedRevision.ANY));

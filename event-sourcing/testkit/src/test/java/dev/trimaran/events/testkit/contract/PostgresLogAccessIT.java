@@ -44,11 +44,18 @@ class PostgresLogAccessIT extends RolesFixture {
       return false;
     });
     sql("app", releasedScript());
-    try (var store = Residents.store(openWithoutMigration())) {
+    // The old functions cannot be used, so the rows are copied from a current log.
+var current = PostgresEventLog.builder(as(SUPERUSER)).schema("source").open();
+try (var store = Residents.store(current)) {
       store.append("ann", ExpectedRevision.ANY, List.of(new Moved("ann", "Elm")));
       store.append("bob", ExpectedRevision.ANY, List.of(new Moved("bob", "Oak")));
-    }
-    sql(
+}
+sql(SUPERUSER,
+        """
+        INSERT INTO trimaran.events TABLE source.events;
+        INSERT INTO trimaran.event_tags TABLE source.event_tags; DROP SCHEMA source CASCADE
+        """);
+sql(
         "app",
         """
         GRANT SELECT ON trimaran.events, trimaran.events_json TO ann;
@@ -66,9 +73,6 @@ class PostgresLogAccessIT extends RolesFixture {
     return ReleasedSchemaIT.script("89e8945", "trimaran");
   }
 
-  private static PostgresEventLog openWithoutMigration() {
-    return PostgresEventLog.builder(as("app")).createSchema(false).open();
-  }
 
   private static void upgrade() {
     PostgresEventLog.open(as("app")).close();
@@ -149,14 +153,6 @@ class PostgresLogAccessIT extends RolesFixture {
     assertDenied("reports", STREAMS);
   }
 
-  @Test
-  void anApplicationThatMayNotMigrateWarnsAndStillErases() {
-    sql("app", SECURE);
-    try (var log = openWithoutMigration()) {
-      assertThat(log.forget("bob")).isTrue();
-    }
-    assertThat(warnings).anyMatch(text -> text.matches(".*bypass.*pg_stats.*--upgrade.*"));
-  }
 
   @ParameterizedTest
   @ValueSource(strings = {"app", SUPERUSER})

@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.events.toolkit.log.EventLogException;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.trimaran.events.toolkit.EventStore;
 import dev.trimaran.events.toolkit.log.Append;
@@ -30,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The contract holds on the tables and functions of release 0.4.0, before their migration. */
+/** The contract holds on the tables of release 0.4.0, after the migration of their functions. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ReleasedSchemaIT extends EventLogContract {
   private final HikariDataSource pool = new HikariDataSource();
@@ -53,7 +56,7 @@ final class ReleasedSchemaIT extends EventLogContract {
   @BeforeAll
   void start(@TempDir Path directory) throws Exception {
     server = PostgresServer.start(directory, FreePorts.pick(), "fsync=off");
-    server.execute(script("trimaran"));
+    server.execute(script("trimaran") + PostgresEventLog.migrationSql("trimaran"));
     pool.setJdbcUrl(server.url());
     log = PostgresEventLog.builder(pool).createSchema(false).open();
   }
@@ -69,45 +72,23 @@ final class ReleasedSchemaIT extends EventLogContract {
     return log;
   }
 
-  @Test
-  void aTransactionKeepsTheLockOnlyAfterItHasWritten() throws Exception {
-    var event =
-        new ProposedEvent(
-            UUID.randomUUID(), "A", ContentType.JSON, new byte[0], new byte[0], List.of());
-    try (Connection connection = pool.getConnection()) {
-      connection.setAutoCommit(false);
-      EventLog view = log.inTransaction(connection);
-      assertThat(view.append(Append.to("joined", ExpectedRevision.STREAM_EXISTS, List.of(event))))
-          .isInstanceOf(AppendResult.Refused.class);
-      server.execute("SELECT FROM trimaran.event_log FOR UPDATE NOWAIT");
-      view.append(Append.to("joined", ExpectedRevision.NO_STREAM, List.of(event)));
-      assertThatThrownBy(() -> log.append(Append.limit("joined", 1)))
-          .hasMessageContaining("open transaction");
-      connection.commit();
-    }
-    assertThat(log.read(Read.stream("joined")).events()).hasSize(1);
-  }
 
-  @Test
-  void aScavengeFailsIfTheFunctionsWouldKeepTheStepsOfAnErasedProcess() throws Exception {
-    server.execute(script("89e8945", "steps"));
-    try (var old = PostgresEventLog.builder(pool).schema("steps").createSchema(false).open()) {
-      assertThat(old.scavenge()).isZero();
-      var marker =
-          new ProposedEvent(
-              UUID.randomUUID(),
-              "ProcessStep",
-              ContentType.JSON,
-              new byte[0],
-              new byte[0],
-              List.of("trimaran:erasure"));
-      old.append(Append.to("process:a-1", ExpectedRevision.ANY, List.of(marker)));
-      assertThatThrownBy(old::scavenge).hasMessageContaining("schema --upgrade");
-    }
-  }
+  @ParameterizedTest
+@CsvSource({"0bab055, 1", "89e8945, 2"})
+void outdatedFunctionsAreRejectedIfSchemaCreationIsDisabled(String release, int version) throws Exception {
+String schema = "version" + version;
+server.execute(script(release, schema));
+var builder = PostgresEventLog.builder(pool).schema(schema).createSchema(false);
+assertThatThrownBy(builder::open).isInstanceOf(EventLogException.class).hasMessageContainingAll("has version " + version, "schema creation is disabled", "trimaran stream schema --upgrade --schema " + schema);
 
-  @Test
-  void aMigrationEnablesErasureForARunningRoleAndNeverDowngrades() throws Exception {
+server.execute(PostgresEventLog.migrationSql(schema));
+try (var migrated = builder.open()) {
+assertThat(migrated.scavenge()).isZero();
+}
+}
+
+@Test
+  void aRoleThatMayNotMigrateFailsUntilTheOwnerHasMigratedAndNothingDowngrades() throws Exception {
     server.execute(
         "CREATE ROLE app LOGIN; ALTER DEFAULT PRIVILEGES REVOKE EXECUTE ON FUNCTIONS FROM PUBLIC;"
             + script("shop")
@@ -117,11 +98,9 @@ final class ReleasedSchemaIT extends EventLogContract {
         Residents.store(
             PostgresEventLog.builder(
                     new JdbcDatabase(server.url().replace("user=test", "user=app")))
-                .schema("shop")
-                .open());
-    var move = new Residents.Moved("ann", "Elm");
-    assertThatThrownBy(() -> store.handle("a", Residents.HOME, move))
-        .hasMessageContaining("schema --upgrade");
+                .schema("shop").openLazily());
+var move = new Residents.Moved("ann", "Elm");
+    assertThatThrownBy(() -> store.handle("a", Residents.HOME, move)).hasMessageContainingAll("permission denied", "schema --upgrade");
     assertThatThrownBy(() -> store.forget("ann")).hasMessageContaining("schema --upgrade");
 
     PostgresEventLog.builder(pool).schema("shop").open();

@@ -69,14 +69,12 @@ final class AppendCall {
     boolean single = independent && writes.size() == 1 && events.size() == 1;
     String common = firstArguments(lockTimeout);
     String call = "SELECT " + schema.quoted();
-    if (!single) {
-      call += ".append_events" + common + independent + ARRAYS + ") WHERE " + mark.appendGuard();
-    } else if (schema.has(Schema.GUARDED_APPEND)) {
-      call += ".append_guarded" + common + "?,?,?,?,?,?,?,?,?,?)";
-    } else {
-      call += ".append_event" + common + "?,?,?,?,?,?,?,?) WHERE " + mark.appendGuard();
-    }
-    String sql = setIsolation ? "BEGIN ISOLATION LEVEL READ COMMITTED;" + call + ";COMMIT" : call;
+    if (single) {
+call += ".append_guarded" + common + "?,?,?,?,?,?,?,?,?,?)";
+} else {
+call += ".append_events" + common + independent + ARRAYS + ") WHERE " + mark.appendGuard();
+}
+String sql = setIsolation ? "BEGIN ISOLATION LEVEL READ COMMITTED;" + call + ";COMMIT" : call;
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
       if (single) {
         bindSingle(statement);

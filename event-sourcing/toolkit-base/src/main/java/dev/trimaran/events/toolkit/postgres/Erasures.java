@@ -13,8 +13,6 @@ record Erasures(Schema schema, Duration lockTimeout) {
   /** The number of positions that a scavenge handles while it holds the log's lock once. */
   static final int RANGE = 2000;
 
-  /** The first version of the functions whose scavenge includes the steps of processes. */
-  static final int STEPS_VERSION = 3;
 
   /** Moves events to a subject, whose erasure then includes them. */
   private static final String ASSIGN =
@@ -45,15 +43,12 @@ record Erasures(Schema schema, Duration lockTimeout) {
   }
 
   long scavenge(Connection connection, long first) throws SQLException {
-    // Earlier functions erase the only snapshot of a truncated stream.
-    schema.require(connection, Schema.APPEND_IN_TRANSACTION, "a scavenge");
     return (Long) call(connection, "", "scavenge", first, first + RANGE - 1);
   }
 
   /** Runs a statement that may be empty, and then a function that takes the last two arguments. */
   private Object call(Connection connection, String before, String function, Object... arguments)
       throws SQLException {
-    schema.require(connection, Schema.ERASURE, "erasing events");
     String sql =
         "%sSELECT %s.%s(%s,'%s',?,?)"
             .formatted(before, schema.quoted(), function, Schema.FORMAT, lockTimeout.toMillis());

@@ -46,12 +46,7 @@ final class HighWaterMark {
 
   /** Returns a condition with the two parameters of {@link #bind}. */
   private String isIntact() {
-    return schema.has(Schema.ERASURE)
-        ? schema.quoted() + ".has_event(?,?)"
-        : ("(SELECT coalesce((SELECT e.id = seen.id FROM %1$s.events e WHERE e.position = seen.place),"
-                + " (SELECT coalesce(max(e.position), 0) FROM %1$s.events e) > seen.place)"
-                + " FROM (VALUES (?::bigint, ?::uuid)) seen (place, id))")
-            .formatted(schema.quoted());
+    return schema.quoted() + ".has_event(?,?)";
   }
 
   String readGuard() {
@@ -66,9 +61,7 @@ final class HighWaterMark {
 
   /** Returns an expression for the ID of the log's last event. */
   String lastId() {
-    return schema.has(Schema.ERASURE)
-        ? schema.quoted() + ".last_id()"
-        : "(SELECT l.id FROM " + schema.quoted() + ".events l ORDER BY l.position DESC LIMIT 1)";
+    return schema.quoted() + ".last_id()";
   }
 
   /** Sets a guard's parameters, or throws if events have been lost. */

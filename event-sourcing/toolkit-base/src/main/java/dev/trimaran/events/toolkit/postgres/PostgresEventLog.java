@@ -132,8 +132,7 @@ public final class PostgresEventLog implements EventLog {
   }
 
   /**
-   * Returns the SQL script that replaces the functions of an existing log with this release's. It
-   * can run while applications of any release use the log, and never replaces newer functions.
+   * Returns the SQL script that replaces the functions of an existing log with this release's. It can run while applications use the log, and never replaces newer functions.
    */
   public static String migrationSql(String schema) {
     return new Schema(schema).migration();
@@ -237,12 +236,9 @@ public final class PostgresEventLog implements EventLog {
   }
 
   private AppendResult appendAndCommit(Append append) {
-    boolean needsFunctions = Restrictions.check(append) && !schema.has(Schema.ERASURE);
-    if (needsFunctions || mark.isAhead(append.condition()) || transactions.mayHoldLock()) {
+    Restrictions.check(append);
+if ( mark.isAhead(append.condition()) || transactions.mayHoldLock()) {
       connections.query(connection -> {
-        if (needsFunctions) {
-          schema.require(connection, Schema.ERASURE, "an event with a $subject");
-        }
         transactions.checkLockIsReleased(connection);
         mark.checkReached(connection, append.condition());
         return true;
@@ -356,13 +352,6 @@ public final class PostgresEventLog implements EventLog {
       long first = next;
       erased += erase(connection -> new Erasures(schema, lockTimeout).scavenge(connection, first));
     }
-    // Older functions leave the steps of processes, which must not pass for a complete erasure.
-    if (!schema.has(Erasures.STEPS_VERSION) && hasErasedProcess()) {
-      erase(connection -> {
-        schema.require(connection, Erasures.STEPS_VERSION, "scavenging erased processes");
-        return true;
-      });
-    }
     return erased;
   }
 
@@ -400,15 +389,6 @@ public final class PostgresEventLog implements EventLog {
     return endpoints;
   }
 
-  private boolean hasErasedProcess() {
-    var markers = new EventQuery.Item(List.of(), List.of(ErasureTag.NAME));
-    Read first = Read.matching(new EventQuery(List.of(markers))).atMost(1);
-    Page page = read(first);
-    while (page.events().isEmpty() && !page.end()) {
-      page = read(first.from(page.next()));
-    }
-    return !page.events().isEmpty();
-  }
 
   private <T> T erase(Connections.Work<T> work) {
     return connections.retrying(
@@ -492,7 +472,7 @@ public final class PostgresEventLog implements EventLog {
 
     /**
      * Sets whether to create the schema and its tables if they are missing, and to replace the
-     * functions of an earlier release. The default is true. Otherwise, see {@link #migrationSql}.
+     * functions of an earlier release. The default is true. Otherwise, a log with outdated functions opens only after their owner has run {@link #migrationSql}.
      */
     public Builder createSchema(boolean create) {
       createSchema = create;
@@ -548,7 +528,7 @@ public final class PostgresEventLog implements EventLog {
      * Connects, checks the server's settings, and creates the log if it is missing.
      *
      * @throws EventLogException if the database is unreachable or a standby, {@code
-     *     synchronous_commit} is off, or the log cannot be created or has an unsupported format
+     *     synchronous_commit} is off, or the log cannot be created or migrated, or has an unsupported format
      */
     public PostgresEventLog open() {
       PostgresEventLog log = openLazily();

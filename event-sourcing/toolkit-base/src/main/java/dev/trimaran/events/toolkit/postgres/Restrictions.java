@@ -24,16 +24,14 @@ final class Restrictions {
 
   private Restrictions() {}
 
-  /** Checks an append, and returns whether one of its events has a data subject. */
-  static boolean check(Append append) {
-    boolean hasSubject = false;
+  static void check(Append append) {
     RequestLimits.check(append);
     for (StreamAppend write : append.writes()) {
       stream(write.stream());
       for (ProposedEvent event : write.events()) {
         name("the event type", event.type());
         event.tags().forEach(tag -> name("a tag", tag));
-        hasSubject |= hasSubject(event);
+        subject(event);
         if (write.stream().startsWith(StreamMetadata.PREFIX)) {
           streamMetadata(event);
         }
@@ -45,7 +43,6 @@ final class Restrictions {
           "the position of an append condition must be -1 or greater");
       query(append.condition().none());
     }
-    return hasSubject;
   }
 
   static void check(Read read) {
@@ -95,7 +92,7 @@ final class Restrictions {
     }
   }
 
-  private static boolean hasSubject(ProposedEvent event) {
+  private static void subject(ProposedEvent event) {
     String subject = SubjectMetadata.subjectOfNew(event.metadata());
     if (subject != null) {
       subject(subject);
@@ -103,7 +100,6 @@ final class Restrictions {
           new String(event.metadata(), StandardCharsets.ISO_8859_1).contains(SUBJECT),
           "write the name $subject in an event's metadata without Unicode escapes");
     }
-    return subject != null;
   }
 
   static void subject(String subject) {

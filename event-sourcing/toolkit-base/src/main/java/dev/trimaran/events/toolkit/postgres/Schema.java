@@ -26,14 +26,8 @@ final class Schema {
    */
   static final int FUNCTIONS = 5;
 
-  /** The version that added subjects, erasure, {@code has_event} and the view. */
-  static final int ERASURE = 2;
 
-  /** The version that added {@code append_guarded}. */
-  static final int GUARDED_APPEND = 3;
 
-  /** The version that added {@code append_in_transaction}. */
-  static final int APPEND_IN_TRANSACTION = 4;
 
   private static final System.Logger LOG = System.getLogger(PostgresEventLog.class.getName());
   private static final int MIN_SERVER_VERSION = 13;
@@ -43,8 +37,6 @@ final class Schema {
 
   private final String name;
 
-  /** The version of the database's functions when it was last read. */
-  private volatile int installed;
 
   Schema(String name) {
     this.name = name;
@@ -64,9 +56,6 @@ final class Schema {
     return name;
   }
 
-  boolean has(int version) {
-    return installed >= version;
-  }
 
   String script() {
     return resource("schema") + "\n" + migration();
@@ -111,23 +100,11 @@ final class Schema {
         + "'::regnamespace";
   }
 
-  private void readVersion(Connection connection) throws SQLException {
-    installed = Integer.parseInt(Connections.value(connection, versionQuery()));
+  private int installedVersion(Connection connection) throws SQLException {
+return Integer.parseInt(Connections.value(connection, versionQuery()));
   }
 
-  /** Rejects a feature of a version of the functions, unless its migration has run by now. */
-  void require(Connection connection, int version, String feature) throws SQLException {
-    if (!has(version)) {
-      readVersion(connection);
-    }
-    RequestLimits.check(
-        has(version),
-        feature + " needs newer SQL functions in the schema " + name + "; " + migrationAdvice());
-  }
 
-  private String migrationAdvice() {
-    return "have their owner run " + migrationSource();
-  }
 
   private String migrationSource() {
     return "the output of: trimaran stream schema --upgrade --schema "
@@ -135,9 +112,10 @@ final class Schema {
         + " (or of PostgresEventLog.migrationSql)";
   }
 
-  /** The old functions keep working, so a role that may not replace them can still start. */
+  /** Throws if the functions stay outdated. If only their settings do, the log is still usable. */
   private void upgrade(Connection connection, boolean isAllowed) throws SQLException {
     String obstacle = "schema creation is disabled";
+var kind = EventLogException.Kind.INVALID;
     if (isAllowed) {
       try (Statement statement = connection.createStatement()) {
         // A long query on the view must not prevent the start.
@@ -155,14 +133,17 @@ final class Schema {
           throw e;
         }
         obstacle = Failures.summary(e);
+kind = Failures.translate(e).kind();
       }
     }
-    readVersion(connection);
-    if (!has(FUNCTIONS)) {
-      warn(
-          "The event log keeps its old SQL functions (%s), so %s; %s"
-              .formatted(obstacle, drawbacks(connection), migrationAdvice()));
-    } else if (isSampled(connection)) {
+    int installed = installedVersion(connection);
+if (installed < FUNCTIONS) {
+throw new EventLogException(kind,
+("the event log in the schema %s has version %s of the SQL functions, but this release"
++ " needs version %s and cannot migrate them (%s); have their owner run %s")
+.formatted(name, installed, FUNCTIONS, obstacle, migrationSource()));
+}
+if (isSampled(connection)) {
       warn(
           "PostgreSQL keeps samples of the events in pg_stats, where erased data can remain until the"
               + " next ANALYZE; have a superuser run "
@@ -170,24 +151,11 @@ final class Schema {
     }
   }
 
-  private String drawbacks(Connection connection) throws SQLException {
-    if (!has(ERASURE)) {
-      return "erasure and the view events_json are unavailable";
-    }
-    if (has(GUARDED_APPEND) && !isSampled(connection)) {
-      return (has(APPEND_IN_TRANSACTION) ? "" : "commands and projections are slower, and ")
-          + "writing a stream's metadata can restore its deleted events";
-    }
-    String samples = "erased data can remain in pg_stats";
-    return hasRows(connection, eventsWhere("relrowsecurity"))
-        ? "the view events_json can bypass the row-level security of the table events, and "
-            + samples
-        : samples;
-  }
 
   /** The migration also adapts to the tables' settings, so it may have work in the same version. */
   private boolean needsMigration(Connection connection) throws SQLException {
-    if (installed != FUNCTIONS) {
+    int installed = installedVersion(connection);
+if (installed != FUNCTIONS) {
       return installed < FUNCTIONS;
     }
     // See view.sql: the function is strict unless the table has row security.
@@ -239,7 +207,6 @@ final class Schema {
             + ", but this release supports only format "
             + FORMAT
             + "; upgrade the Trimaran libraries");
-    readVersion(connection);
     if (needsMigration(connection)) {
       upgrade(connection, create);
     }

@@ -50,21 +50,12 @@ record TransactionLog(
 
   @Override
   public AppendResult append(Append append) {
-    boolean hasSubject = Restrictions.check(append);
+    Restrictions.check(append);
     var call = new AppendCall(List.of(append));
     try {
       checkTransaction();
-      if (hasSubject) {
-        schema.require(connection, Schema.ERASURE, "an event with a $subject");
-      }
       mark.checkReached(connection, append.condition());
-      AppendResult result =
-          schema.has(Schema.APPEND_IN_TRANSACTION)
-              ? call.executeIn(this)
-              : write(
-                  same -> call.execute(same, schema, mark, lockTimeout, false).getFirst(),
-                  AppendResult.Written.class::isInstance);
-      return timestamps.apply(connection, append, result);
+      return timestamps.apply(connection, append, call.executeIn(this));
     } catch (SQLException e) {
       throw Failures.translate(LockTimeoutException.explain(e, connection, schema));
     }
@@ -81,41 +72,37 @@ record TransactionLog(
   @Override
   public boolean forget(String subject) {
     Restrictions.subject(subject);
-    return write(
-        same -> new Erasures(schema, lockTimeout).forget(same, UUID.randomUUID(), subject),
-        Boolean::booleanValue);
+    return erase(same -> new Erasures(schema, lockTimeout).forget(same, UUID.randomUUID(), subject));
   }
 
   @Override
   public boolean eraseAs(String subject, List<Long> positions) {
     Restrictions.subject(subject);
     var erasures = new Erasures(schema, lockTimeout);
-    write(
-        same -> erasures.eraseAs(same, UUID.randomUUID(), subject, positions),
-        Boolean::booleanValue);
+    erase(same -> erasures.eraseAs(same, UUID.randomUUID(), subject, positions));
     return true;
   }
 
   /**
    * Keeps the transaction usable after a failure, and keeps the lock only if there was a change.
    */
-  private <T> T write(Connections.Work<T> work, Predicate<T> hasChanged) {
+  private boolean erase(Connections.Work<Boolean> work) {
     try (Statement statement = connection.createStatement()) {
       checkTransaction();
       statement.execute(
           "SAVEPOINT trimaran_append;"
               + ALLOW_PREPARE
               + LIMIT_IDLE_TIME.formatted(idleTimeout.toMillis()));
-      T result;
+      boolean hasChanged;
       try {
-        result = work.run(connection);
+        hasChanged = work.run(connection);
       } catch (SQLException | RuntimeException e) {
         if (!connection.isClosed()) {
           statement.execute(UNDO);
         }
         throw e;
       }
-      if (hasChanged.test(result)) {
+      if (hasChanged) {
         statement.execute("SELECT pg_current_xact_id()::xid; RELEASE trimaran_append");
         try (ResultSet row = statement.getResultSet()) {
           row.next();
@@ -124,7 +111,7 @@ record TransactionLog(
       } else {
         statement.execute(UNDO);
       }
-      return result;
+      return hasChanged;
     } catch (SQLException e) {
       throw Failures.translate(LockTimeoutException.explain(e, connection, schema));
     }

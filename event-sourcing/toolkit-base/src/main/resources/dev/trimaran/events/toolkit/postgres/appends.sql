@@ -293,7 +293,7 @@ EXCEPTION
   WHEN OTHERS OR query_canceled THEN error_state := SQLSTATE; error_message := SQLERRM;
 END $fn$;
 
--- The shortcut that releases before 0.6.0 call.
+-- Release 0.8.0 calls this until its restart if it has started on functions before version 3.
 CREATE OR REPLACE FUNCTION {schema}.append_event(
   client_format integer, lock_timeout_ms text, name text, expected bigint,
   e_id uuid, e_json boolean, e_type text, e_tags text[], e_data bytea, e_metadata bytea)

@@ -357,9 +357,9 @@ class ReleasedPostgresIT {
     return database;
   }
 
-  /** Opens the log without a migration, as an application that does not own the schema does. */
+  /** Migrates the functions of the releases before 0.8.0. */
   private static EventLog open(DataSource database) {
-    return PostgresEventLog.builder(database).createSchema(false).open();
+    return PostgresEventLog.open(database);
   }
 
   private static List<String> column(DataSource database, String query) throws SQLException {
