@@ -164,7 +164,6 @@ final class EmbeddedNode implements AutoCloseable {
             new CallMemory(node.memory(), world.clock()));
     return InProcessServerBuilder.forName(name)
         .directExecutor()
-        .scheduledExecutorService(new DeadlineTimer())
         .addService(new EventLogService(ports))
         .addService(new SubjectsService(vault))
         .build()

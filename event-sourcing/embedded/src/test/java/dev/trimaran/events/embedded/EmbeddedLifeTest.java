@@ -54,7 +54,7 @@ class EmbeddedLifeTest {
     }
   }
 
-  /** Before Java 24, this can deadlock if the server shares gRPC's timer. */
+  /** gRPC schedules each call's deadline on the caller's thread, while it holds a monitor. */
   @Test
   @Tag("slow")
   void servesManyVirtualThreads() throws Exception {

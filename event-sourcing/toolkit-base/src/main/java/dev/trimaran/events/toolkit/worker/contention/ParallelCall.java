@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A call that runs on a thread of a worker whose concurrency is above 1. */
 public final class ParallelCall {
-  private static final ThreadLocal<@Nullable ParallelCall> CURRENT = new ThreadLocal<>();
+  private static final ScopedValue<ParallelCall> CURRENT = ScopedValue.newInstance();
 
   /** Measures a call. The time in a queue counts neither toward the call timeout nor as a hang. */
   public interface Timer {
@@ -28,21 +28,16 @@ public final class ParallelCall {
 
   /** Runs a parallel call on the current thread. */
   public static <T> T run(Timer timer, Callable<T> call) throws Exception {
-    CURRENT.set(new ParallelCall(timer));
-    try {
-      return call.call();
-    } finally {
-      CURRENT.remove();
-    }
+    return ScopedValue.where(CURRENT, new ParallelCall(timer)).call(call::call);
   }
 
   /** Returns whether the current thread runs a parallel call. */
   public static boolean isCurrent() {
-    return CURRENT.get() != null;
+    return CURRENT.isBound();
   }
 
   static @Nullable ParallelCall current() {
-    return CURRENT.get();
+    return CURRENT.isBound() ? CURRENT.get() : null;
   }
 
   Permit enter(Gate gate) {
