@@ -17,9 +17,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicBoolean;
+import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
-/** Blocked calls release their carrier threads. */
+/** Blocked calls release their carrier threads, and a started worker needs none. */
 class VirtualThreadsTest {
 
   /** More than the 256 carrier threads that the JDK creates at most. */
@@ -55,7 +57,24 @@ class VirtualThreadsTest {
         () -> store.append("order-1", ExpectedRevision.ANY, List.of(new OrderEvent.Placed("1"))));
   }
 
-  private static void assertAllStart(Callable<Boolean> blocking, Runnable release)
+  @Test
+void aWorkerRunsWhileTheApplicationOccupiesAllCarrierThreads() throws Exception {
+var isDone = new AtomicBoolean();
+try (var store = EventStore.over(memory, events); var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+try {
+for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
+threads.execute(() -> { while (!isDone.get()) { Thread.onSpinWait(); } });
+}
+store.append("order-1", ExpectedRevision.ANY, List.of(new OrderEvent.Placed("1")));
+var mail = store.handler("mail").on(OrderEvent.class, (_, _) -> {}).start();
+assertThat(mail.await(0, Await.TIMEOUT)).isTrue();
+} finally {
+isDone.set(true);
+}
+}
+}
+
+private static void assertAllStart(Callable<Boolean> blocking, Runnable release)
       throws Exception {
     var started = new AtomicInteger();
     List<Future<Boolean>> calls = new ArrayList<>();

@@ -215,17 +215,16 @@ interface AppendContract extends LogUnderTest {
     String[] tags = new String[65];
     Arrays.setAll(tags, i -> "tag:" + i);
     String tooLong = "x".repeat((64 << 10) + 1);
-    // Each key is a regular expression for the error message. Where it has two alternatives, the
-    // second matches the wording of release 0.2.0, which is still accepted.
+    // Each key is a regular expression for the error message. 
     Map<String, Append> faults =
         Map.of(
-            "an append must name at least one stream|an append names a stream", all(),
+            "an append must name at least one stream", all(),
             "\\$all", all(any("$all", event("Happened"))),
             "\\$ce-order", all(any("$ce-order", event("Happened"))),
-            "the limit on tags is 64|tags allows 64", all(any(stream, event("Happened", tags))),
-            "a tag must not be empty|a tag is not empty", all(any(stream, event("Happened", ""))),
-            "the event type|the type of an event", all(any(stream, event(tooLong))),
-            "the stream name|the name of a stream", all(any(tooLong, event("Happened"))));
+            "the limit on tags is 64", all(any(stream, event("Happened", tags))),
+            "a tag must not be empty", all(any(stream, event("Happened", ""))),
+            "the event type", all(any(stream, event(tooLong))),
+            "the stream name", all(any(tooLong, event("Happened"))));
     faults.forEach((fault, append) -> {
       EventLogException refusal =
           catchThrowableOfType(EventLogException.class, () -> log().append(append));

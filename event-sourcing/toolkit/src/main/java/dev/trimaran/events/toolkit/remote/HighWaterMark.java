@@ -24,8 +24,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class HighWaterMark {
 
-  /** The incarnation in the responses of servers before 0.8.0, which ignore the marks. */
-  private static final long UNCHECKED = 0;
 
   /** An immutable list with at most one mark per incarnation. */
   private volatile List<SeenEvent> marks = List.of();
@@ -65,7 +63,7 @@ final class HighWaterMark {
     SeenEvent latest = event;
     for (SeenEvent mark : marks) {
       boolean isInSameLog =
-          mark.getIncarnation() == incarnation || (incarnation != UNCHECKED && sent.contains(mark));
+          mark.getIncarnation() == incarnation || sent.contains(mark);
       if (!isInSameLog) {
         kept.add(mark);
       } else if (latest == null || mark.getPosition() > latest.getPosition()) {
