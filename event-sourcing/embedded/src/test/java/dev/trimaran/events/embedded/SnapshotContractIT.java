@@ -19,10 +19,7 @@ import dev.trimaran.events.toolkit.memory.MemoryEventLog;
 import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.serialization.Shredded;
-import dev.trimaran.events.toolkit.snapshot.KnownCommands;
-import dev.trimaran.events.toolkit.snapshot.Snapshot;
 import dev.trimaran.events.toolkit.snapshot.SnapshotPolicy;
-import dev.trimaran.events.toolkit.snapshot.SnapshotStore;
 import dev.trimaran.events.toolkit.snapshot.Snapshots;
 import dev.trimaran.events.toolkit.snapshot.UnusableSnapshot.Reason;
 import dev.trimaran.events.toolkit.snapshot.UnusableSnapshotException;
@@ -175,14 +172,15 @@ class SnapshotContractIT {
     RecordedEvent last = log.read(Read.stream(stream)).events().getLast();
     var scratch = new MemoryEventLog();
     var writer = EventStore.over(scratch, euros).keeping(SUMS);
-writer.append(stream, ExpectedRevision.ANY, List.of(new Paid(amount)));
-writer.snapshot(stream, SUM);
-String data =
-"""
+    writer.append(stream, ExpectedRevision.ANY, List.of(new Paid(amount)));
+    writer.snapshot(stream, SUM);
+    String data =
+        """
         {"state":{"amount":%s},"revision":%s,"event":"%s","position":%s,\
-        "commands":"","all":true,"format":1}"""
-.formatted(amount, last.revision(), last.id(), last.position());
-write(snapshotsIn(scratch).getLast().stream(), "Snapshot", data);
+        "commands":"","all":true,"format":1}\
+        """
+            .formatted(amount, last.revision(), last.id(), last.position());
+    write(snapshotsIn(scratch).getLast().stream(), "Snapshot", data);
   }
 
   @Test

@@ -1,6 +1,5 @@
 package dev.trimaran.events.testkit;
 
-import dev.trimaran.events.toolkit.process.Action;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.Objects;
@@ -69,9 +68,7 @@ final class Difference {
    */
   private static String describeChange(Object expected, Object actual) {
     var text = new StringBuilder("\n  - " + expected + "\n  + " + actual);
-    if (expected.getClass().equals(actual.getClass())
-        && expected.getClass().isRecord()
-        ) {
+    if (expected.getClass().equals(actual.getClass()) && expected.getClass().isRecord()) {
       for (RecordComponent component : expected.getClass().getRecordComponents()) {
         Object wanted = value(component, expected);
         Object got = value(component, actual);
@@ -83,7 +80,6 @@ final class Difference {
     }
     return text.toString();
   }
-
 
   private static Object value(RecordComponent component, Object record) {
     try {

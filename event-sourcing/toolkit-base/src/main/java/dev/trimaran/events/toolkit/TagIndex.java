@@ -13,7 +13,6 @@ import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
-import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
 import dev.trimaran.events.toolkit.worker.history.History;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -232,13 +231,14 @@ record TagIndex(EventLog log) {
     return LateTag.hash("block", Long.toString(block));
   }
 
-
-
   private static List<String> singleTag(int hash) {
     return List.of("trimaran:late-hash:" + hash);
   }
 
-  /** Returns a tag for each half of a hash, which releases up to 0.8.0 have stored outside PostgreSQL. About one in 4,000 unrelated records has both tags. */
+  /**
+   * Returns a tag for each half of a hash, which releases up to 0.8.0 have stored outside
+   * PostgreSQL. About one in 4,000 unrelated records has both tags.
+   */
   private static List<String> pairOfTags(int hash) {
     return Stream.of(hash % DISTINCT_TAGS, hash / DISTINCT_TAGS)
         .distinct()

@@ -1,11 +1,9 @@
 package dev.trimaran.events.toolkit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.events.toolkit.snapshot.ReleasedSnapshots;
 import dev.trimaran.events.toolkit.decider.Decider;
 import dev.trimaran.events.toolkit.limits.EventIds;
 import dev.trimaran.events.toolkit.log.Append;
@@ -22,10 +20,9 @@ import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.log.Selection;
 import dev.trimaran.events.toolkit.memory.MemoryEventLog;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
-import dev.trimaran.events.toolkit.snapshot.KnownCommands;
+import dev.trimaran.events.toolkit.snapshot.ReleasedSnapshots;
 import dev.trimaran.events.toolkit.snapshot.Snapshot;
 import dev.trimaran.events.toolkit.snapshot.SnapshotPolicy;
-import dev.trimaran.events.toolkit.snapshot.SnapshotStore;
 import dev.trimaran.events.toolkit.snapshot.Snapshots;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -60,7 +57,8 @@ class OldCommandsTest {
           (count, event) -> new Count(count.events() + 1));
 
   private final MemoryEventLog memory = new MemoryEventLog();
-  private final ReleasedSnapshots released = new ReleasedSnapshots(memory, COUNTS, STREAM, COUNTER.initial());
+  private final ReleasedSnapshots released =
+      new ReleasedSnapshots(memory, COUNTS, STREAM, COUNTER.initial());
   private Consumer<String> beforeRead = stream -> {};
   private Consumer<String> beforeWrite = stream -> {};
   private int pageSize = Read.MAX_EVENTS;
@@ -119,16 +117,14 @@ class OldCommandsTest {
   /** Extends the list as release 0.5.0 does, and drops the snapshot's metadata. */
   private void releasedSnapshotAfter(int commands) {
     List<UUID> added = new ArrayList<>();
-for (int i = 0; i < commands; i++) {
-added.add(eventOf(executed + i));
+    for (int i = 0; i < commands; i++) {
+      added.add(eventOf(executed + i));
     }
     execute(commands);
     RecordedEvent last = memory.read(Read.stream(STREAM).from(executed - 1)).events().getFirst();
     released.save(
-        new Snapshot<>(
-            new Count(executed), last.revision(), last.id(), last.position()), added);
+        new Snapshot<>(new Count(executed), last.revision(), last.id(), last.position()), added);
   }
-
 
   private void truncate() {
     memory.truncate(STREAM, executed - 1);
@@ -202,7 +198,7 @@ added.add(eventOf(executed + i));
   void aShortStreamHasNoIndex() {
     snapshotAfter(256);
     assertThat(indexRevision()).isEqualTo(Page.NONE);
-    assertThat(listed().isComplete()).isTrue();
+    assertThat(released.listed().isComplete()).isTrue();
   }
 
   @ParameterizedTest

@@ -3,7 +3,6 @@ package dev.trimaran.events.toolkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.events.toolkit.snapshot.ReleasedSnapshots;
 import dev.trimaran.events.toolkit.decider.Decider;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.ContentType;
@@ -22,10 +21,9 @@ import dev.trimaran.events.toolkit.process.Action;
 import dev.trimaran.events.toolkit.process.Input;
 import dev.trimaran.events.toolkit.process.ProcessDefinition;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
-import dev.trimaran.events.toolkit.snapshot.KnownCommands;
+import dev.trimaran.events.toolkit.snapshot.ReleasedSnapshots;
 import dev.trimaran.events.toolkit.snapshot.Snapshot;
 import dev.trimaran.events.toolkit.snapshot.SnapshotPolicy;
-import dev.trimaran.events.toolkit.snapshot.SnapshotStore;
 import dev.trimaran.events.toolkit.snapshot.Snapshots;
 import dev.trimaran.testsupport.Await;
 import java.nio.charset.StandardCharsets;
@@ -34,7 +32,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -194,11 +191,9 @@ class SnapshotsTest {
     memory.truncate("account-1", 9);
     Account before = store.state("account-1", ACCOUNT);
 
-    var lost =
-        new Snapshot<Account>(
-            new Account.Used(-1, 16), 15, new UUID(0, 1), 99);
-var settings = Snapshots.of(Account.class, SnapshotPolicy.everyEvents(10));
-new ReleasedSnapshots(memory, settings, "account-1", ACCOUNT.initial()).save(lost, List.of());
+    var lost = new Snapshot<Account>(new Account.Used(-1, 16), 15, new UUID(0, 1), 99);
+    var settings = Snapshots.of(Account.class, SnapshotPolicy.everyEvents(10));
+    new ReleasedSnapshots(memory, settings, "account-1", ACCOUNT.initial()).save(lost, List.of());
 
     assertThat(store.state("account-1", ACCOUNT)).isEqualTo(before);
   }
@@ -391,5 +386,4 @@ new ReleasedSnapshots(memory, settings, "account-1", ACCOUNT.initial()).save(los
     assertThat(store.handle("account-1", ACCOUNT, 1, id).events()).isEmpty();
     assertThat(store.handle("account-1", ACCOUNT, 1, UUID.randomUUID()).events()).hasSize(1);
   }
-
 }

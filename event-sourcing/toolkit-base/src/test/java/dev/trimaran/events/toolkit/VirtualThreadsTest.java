@@ -1,5 +1,7 @@
 package dev.trimaran.events.toolkit;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.trimaran.events.toolkit.OrderProcess.OrderEvent;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
@@ -16,9 +18,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicBoolean;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** Blocked calls release their carrier threads, and a started worker needs none. */
@@ -58,23 +59,28 @@ class VirtualThreadsTest {
   }
 
   @Test
-void aWorkerRunsWhileTheApplicationOccupiesAllCarrierThreads() throws Exception {
-var isDone = new AtomicBoolean();
-try (var store = EventStore.over(memory, events); var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-try {
-for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
-threads.execute(() -> { while (!isDone.get()) { Thread.onSpinWait(); } });
-}
-store.append("order-1", ExpectedRevision.ANY, List.of(new OrderEvent.Placed("1")));
-var mail = store.handler("mail").on(OrderEvent.class, (_, _) -> {}).start();
-assertThat(mail.await(0, Await.TIMEOUT)).isTrue();
-} finally {
-isDone.set(true);
-}
-}
-}
+  void aWorkerRunsWhileTheApplicationOccupiesAllCarrierThreads() throws Exception {
+    var isDone = new AtomicBoolean();
+    try (var store = EventStore.over(memory, events);
+        var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      try {
+        for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
+          threads.execute(() -> {
+            while (!isDone.get()) {
+              Thread.onSpinWait();
+            }
+          });
+        }
+        store.append("order-1", ExpectedRevision.ANY, List.of(new OrderEvent.Placed("1")));
+        var mail = store.handler("mail").on(OrderEvent.class, (_, _) -> {}).start();
+        assertThat(mail.await(0, Await.TIMEOUT)).isTrue();
+      } finally {
+        isDone.set(true);
+      }
+    }
+  }
 
-private static void assertAllStart(Callable<Boolean> blocking, Runnable release)
+  private static void assertAllStart(Callable<Boolean> blocking, Runnable release)
       throws Exception {
     var started = new AtomicInteger();
     List<Future<Boolean>> calls = new ArrayList<>();

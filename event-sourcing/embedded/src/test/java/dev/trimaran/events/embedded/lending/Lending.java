@@ -24,9 +24,7 @@ import java.time.InstantSource;
 import java.util.List;
 import javax.sql.DataSource;
 
-/**
- * A library that fines late returns. It also runs on the jars of the last release.
- */
+/** A library that fines late returns. It also runs on the jars of the last release. */
 final class Lending {
   static final Duration PERIOD = Duration.ofSeconds(2);
   private static final Duration LEASE = Duration.ofSeconds(2);
@@ -95,7 +93,12 @@ final class Lending {
                         event.toString()));
     boolean isEarlierRelease = isToolkitFrom(args[2]);
     var fines = fines(isEarlierRelease).concurrency(CONCURRENCY);
-store.handler("mail").lease(LEASE).concurrency(CONCURRENCY).on(Event.class, (event, call) -> mail(database, event, call)).start();
+    store
+        .handler("mail")
+        .lease(LEASE)
+        .concurrency(CONCURRENCY)
+        .on(Event.class, (event, call) -> mail(database, event, call))
+        .start();
     try (store;
         var unusedLoans = projector.async(loans, 2);
         var unusedFines = store.worker(fines).start()) {

@@ -193,13 +193,12 @@ final class WorkersCheck implements AutoCloseable {
         assertThat(issued).hasSizeLessThanOrEqualTo(1);
         fines += issued.size();
         if (returned.isBefore(due.minus(MAX_COMMIT_DELAY))) {
-assertThat(issued).as("the fines of %s, which was returned in time", loan).isEmpty();
+          assertThat(issued).as("the fines of %s, which was returned in time", loan).isEmpty();
         }
       }
     }
     checkRepeatedCommands(first);
-    System.out.printf(
-        "  %s: %s loans, %s fines%n", phase, loans - first, fines);
+    System.out.printf("  %s: %s loans, %s fines%n", phase, loans - first, fines);
   }
 
   /** Only the earlier release may repeat a finished command, and only within the same phase. */

@@ -105,11 +105,11 @@ class ReleasedDeploymentIT {
   }
 
   /** The functions of release 0.8.0 need no migration. */
-PostgresEventLog open(DataSource restored) {
-return PostgresEventLog.builder(restored).createSchema(false).open();
-}
+  PostgresEventLog open(DataSource restored) {
+    return PostgresEventLog.builder(restored).createSchema(false).open();
+  }
 
-@BeforeEach
+  @BeforeEach
   void restore() throws Exception {
     database = fixture.pool(ReleasedDatabase.restore(release()));
     log = open(database);

@@ -215,7 +215,7 @@ interface AppendContract extends LogUnderTest {
     String[] tags = new String[65];
     Arrays.setAll(tags, i -> "tag:" + i);
     String tooLong = "x".repeat((64 << 10) + 1);
-    // Each key is a regular expression for the error message. 
+    // Each key is a regular expression for the error message.
     Map<String, Append> faults =
         Map.of(
             "an append must name at least one stream", all(),

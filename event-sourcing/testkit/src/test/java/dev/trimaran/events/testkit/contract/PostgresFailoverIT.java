@@ -3,7 +3,6 @@ package dev.trimaran.events.testkit.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.api.Test;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.trimaran.events.toolkit.EventStore;
 import dev.trimaran.events.toolkit.decider.Decider;
@@ -27,9 +26,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A streaming standby falls behind and is then promoted. */
 class PostgresFailoverIT {
@@ -49,10 +47,10 @@ class PostgresFailoverIT {
   }
 
   @Test
-void dropsConnectionsToAStandbyAndRejectsDecisionsBasedOnLostEvents( @TempDir Path first, @TempDir Path second) throws Exception {
+  void dropsConnectionsToAStandbyAndRejectsDecisionsBasedOnLostEvents(
+      @TempDir Path first, @TempDir Path second) throws Exception {
     try (PostgresServer primary = PostgresServer.start(first, FreePorts.pick(), "fsync=off")) {
-      primary.execute(
-          PostgresEventLog.schemaSql("trimaran"));
+      primary.execute(PostgresEventLog.schemaSql("trimaran"));
       route.setUrl(primary.url());
       PostgresEventLog unaffected = open(route);
       unaffected.append(one(ExpectedRevision.ANY));

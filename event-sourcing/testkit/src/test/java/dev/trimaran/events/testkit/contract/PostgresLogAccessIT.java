@@ -45,17 +45,18 @@ class PostgresLogAccessIT extends RolesFixture {
     });
     sql("app", releasedScript());
     // The old functions cannot be used, so the rows are copied from a current log.
-var current = PostgresEventLog.builder(as(SUPERUSER)).schema("source").open();
-try (var store = Residents.store(current)) {
+    var current = PostgresEventLog.builder(as(SUPERUSER)).schema("source").open();
+    try (var store = Residents.store(current)) {
       store.append("ann", ExpectedRevision.ANY, List.of(new Moved("ann", "Elm")));
       store.append("bob", ExpectedRevision.ANY, List.of(new Moved("bob", "Oak")));
-}
-sql(SUPERUSER,
+    }
+    sql(
+        SUPERUSER,
         """
         INSERT INTO trimaran.events TABLE source.events;
         INSERT INTO trimaran.event_tags TABLE source.event_tags; DROP SCHEMA source CASCADE
         """);
-sql(
+    sql(
         "app",
         """
         GRANT SELECT ON trimaran.events, trimaran.events_json TO ann;
@@ -72,7 +73,6 @@ sql(
   private static String releasedScript() throws IOException {
     return ReleasedSchemaIT.script("89e8945", "trimaran");
   }
-
 
   private static void upgrade() {
     PostgresEventLog.open(as("app")).close();
@@ -152,7 +152,6 @@ sql(
     assertThat(sql("ann", STREAMS)).hasSize(2);
     assertDenied("reports", STREAMS);
   }
-
 
   @ParameterizedTest
   @ValueSource(strings = {"app", SUPERUSER})

@@ -4,18 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.events.toolkit.log.EventLogException;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.trimaran.events.toolkit.EventStore;
-import dev.trimaran.events.toolkit.log.Append;
-import dev.trimaran.events.toolkit.log.AppendResult;
-import dev.trimaran.events.toolkit.log.ContentType;
 import dev.trimaran.events.toolkit.log.EventLog;
-import dev.trimaran.events.toolkit.log.ExpectedRevision;
-import dev.trimaran.events.toolkit.log.ProposedEvent;
-import dev.trimaran.events.toolkit.log.Read;
+import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
 import dev.trimaran.events.toolkit.projection.JdbcDatabase;
 import dev.trimaran.io.loopback.FreePorts;
@@ -23,15 +15,14 @@ import dev.trimaran.testsupport.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.util.List;
-import java.util.UUID;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The contract holds on the tables of release 0.4.0, after the migration of their functions. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -72,22 +63,27 @@ final class ReleasedSchemaIT extends EventLogContract {
     return log;
   }
 
-
   @ParameterizedTest
-@CsvSource({"0bab055, 1", "89e8945, 2"})
-void outdatedFunctionsAreRejectedIfSchemaCreationIsDisabled(String release, int version) throws Exception {
-String schema = "version" + version;
-server.execute(script(release, schema));
-var builder = PostgresEventLog.builder(pool).schema(schema).createSchema(false);
-assertThatThrownBy(builder::open).isInstanceOf(EventLogException.class).hasMessageContainingAll("has version " + version, "schema creation is disabled", "trimaran stream schema --upgrade --schema " + schema);
+  @CsvSource({"0bab055, 1", "89e8945, 2"})
+  void outdatedFunctionsAreRejectedIfSchemaCreationIsDisabled(String release, int version)
+      throws Exception {
+    String schema = "version" + version;
+    server.execute(script(release, schema));
+    var builder = PostgresEventLog.builder(pool).schema(schema).createSchema(false);
+    assertThatThrownBy(builder::open)
+        .isInstanceOf(EventLogException.class)
+        .hasMessageContainingAll(
+            "has version " + version,
+            "schema creation is disabled",
+            "trimaran stream schema --upgrade --schema " + schema);
 
-server.execute(PostgresEventLog.migrationSql(schema));
-try (var migrated = builder.open()) {
-assertThat(migrated.scavenge()).isZero();
-}
-}
+    server.execute(PostgresEventLog.migrationSql(schema));
+    try (var migrated = builder.open()) {
+      assertThat(migrated.scavenge()).isZero();
+    }
+  }
 
-@Test
+  @Test
   void aRoleThatMayNotMigrateFailsUntilTheOwnerHasMigratedAndNothingDowngrades() throws Exception {
     server.execute(
         "CREATE ROLE app LOGIN; ALTER DEFAULT PRIVILEGES REVOKE EXECUTE ON FUNCTIONS FROM PUBLIC;"
@@ -98,9 +94,11 @@ assertThat(migrated.scavenge()).isZero();
         Residents.store(
             PostgresEventLog.builder(
                     new JdbcDatabase(server.url().replace("user=test", "user=app")))
-                .schema("shop").openLazily());
-var move = new Residents.Moved("ann", "Elm");
-    assertThatThrownBy(() -> store.handle("a", Residents.HOME, move)).hasMessageContainingAll("permission denied", "schema --upgrade");
+                .schema("shop")
+                .openLazily());
+    var move = new Residents.Moved("ann", "Elm");
+    assertThatThrownBy(() -> store.handle("a", Residents.HOME, move))
+        .hasMessageContainingAll("permission denied", "schema --upgrade");
     assertThatThrownBy(() -> store.forget("ann")).hasMessageContaining("schema --upgrade");
 
     PostgresEventLog.builder(pool).schema("shop").open();

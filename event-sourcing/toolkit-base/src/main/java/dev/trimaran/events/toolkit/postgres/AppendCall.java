@@ -70,11 +70,11 @@ final class AppendCall {
     String common = firstArguments(lockTimeout);
     String call = "SELECT " + schema.quoted();
     if (single) {
-call += ".append_guarded" + common + "?,?,?,?,?,?,?,?,?,?)";
-} else {
-call += ".append_events" + common + independent + ARRAYS + ") WHERE " + mark.appendGuard();
-}
-String sql = setIsolation ? "BEGIN ISOLATION LEVEL READ COMMITTED;" + call + ";COMMIT" : call;
+      call += ".append_guarded" + common + "?,?,?,?,?,?,?,?,?,?)";
+    } else {
+      call += ".append_events" + common + independent + ARRAYS + ") WHERE " + mark.appendGuard();
+    }
+    String sql = setIsolation ? "BEGIN ISOLATION LEVEL READ COMMITTED;" + call + ";COMMIT" : call;
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
       if (single) {
         bindSingle(statement);

@@ -13,7 +13,6 @@ record Erasures(Schema schema, Duration lockTimeout) {
   /** The number of positions that a scavenge handles while it holds the log's lock once. */
   static final int RANGE = 2000;
 
-
   /** Moves events to a subject, whose erasure then includes them. */
   private static final String ASSIGN =
       """

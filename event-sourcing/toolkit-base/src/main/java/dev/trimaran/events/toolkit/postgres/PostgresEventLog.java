@@ -2,7 +2,6 @@ package dev.trimaran.events.toolkit.postgres;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.reflect.TypeCaches;
-import dev.trimaran.events.toolkit.limits.ErasureTag;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.AppendResult;
 import dev.trimaran.events.toolkit.log.EventLog;
@@ -132,7 +131,8 @@ public final class PostgresEventLog implements EventLog {
   }
 
   /**
-   * Returns the SQL script that replaces the functions of an existing log with this release's. It can run while applications use the log, and never replaces newer functions.
+   * Returns the SQL script that replaces the functions of an existing log with this release's. It
+   * can run while applications use the log, and never replaces newer functions.
    */
   public static String migrationSql(String schema) {
     return new Schema(schema).migration();
@@ -237,7 +237,7 @@ public final class PostgresEventLog implements EventLog {
 
   private AppendResult appendAndCommit(Append append) {
     Restrictions.check(append);
-if ( mark.isAhead(append.condition()) || transactions.mayHoldLock()) {
+    if (mark.isAhead(append.condition()) || transactions.mayHoldLock()) {
       connections.query(connection -> {
         transactions.checkLockIsReleased(connection);
         mark.checkReached(connection, append.condition());
@@ -389,7 +389,6 @@ if ( mark.isAhead(append.condition()) || transactions.mayHoldLock()) {
     return endpoints;
   }
 
-
   private <T> T erase(Connections.Work<T> work) {
     return connections.retrying(
         true,
@@ -472,7 +471,8 @@ if ( mark.isAhead(append.condition()) || transactions.mayHoldLock()) {
 
     /**
      * Sets whether to create the schema and its tables if they are missing, and to replace the
-     * functions of an earlier release. The default is true. Otherwise, a log with outdated functions opens only after their owner has run {@link #migrationSql}.
+     * functions of an earlier release. The default is true. Otherwise, a log with outdated
+     * functions opens only after their owner has run {@link #migrationSql}.
      */
     public Builder createSchema(boolean create) {
       createSchema = create;
@@ -528,7 +528,8 @@ if ( mark.isAhead(append.condition()) || transactions.mayHoldLock()) {
      * Connects, checks the server's settings, and creates the log if it is missing.
      *
      * @throws EventLogException if the database is unreachable or a standby, {@code
-     *     synchronous_commit} is off, or the log cannot be created or migrated, or has an unsupported format
+     *     synchronous_commit} is off, or the log cannot be created or migrated, or has an
+     *     unsupported format
      */
     public PostgresEventLog open() {
       PostgresEventLog log = openLazily();

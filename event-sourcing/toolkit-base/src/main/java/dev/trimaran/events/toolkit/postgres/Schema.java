@@ -26,9 +26,6 @@ final class Schema {
    */
   static final int FUNCTIONS = 5;
 
-
-
-
   private static final System.Logger LOG = System.getLogger(PostgresEventLog.class.getName());
   private static final int MIN_SERVER_VERSION = 13;
   private static final String PLANS =
@@ -36,7 +33,6 @@ final class Schema {
           + "SET plan_cache_mode = force_generic_plan";
 
   private final String name;
-
 
   Schema(String name) {
     this.name = name;
@@ -55,7 +51,6 @@ final class Schema {
   String name() {
     return name;
   }
-
 
   String script() {
     return resource("schema") + "\n" + migration();
@@ -101,10 +96,8 @@ final class Schema {
   }
 
   private int installedVersion(Connection connection) throws SQLException {
-return Integer.parseInt(Connections.value(connection, versionQuery()));
+    return Integer.parseInt(Connections.value(connection, versionQuery()));
   }
-
-
 
   private String migrationSource() {
     return "the output of: trimaran stream schema --upgrade --schema "
@@ -115,7 +108,7 @@ return Integer.parseInt(Connections.value(connection, versionQuery()));
   /** Throws if the functions stay outdated. If only their settings do, the log is still usable. */
   private void upgrade(Connection connection, boolean isAllowed) throws SQLException {
     String obstacle = "schema creation is disabled";
-var kind = EventLogException.Kind.INVALID;
+    var kind = EventLogException.Kind.INVALID;
     if (isAllowed) {
       try (Statement statement = connection.createStatement()) {
         // A long query on the view must not prevent the start.
@@ -133,17 +126,18 @@ var kind = EventLogException.Kind.INVALID;
           throw e;
         }
         obstacle = Failures.summary(e);
-kind = Failures.translate(e).kind();
+        kind = Failures.translate(e).kind();
       }
     }
     int installed = installedVersion(connection);
-if (installed < FUNCTIONS) {
-throw new EventLogException(kind,
-("the event log in the schema %s has version %s of the SQL functions, but this release"
-+ " needs version %s and cannot migrate them (%s); have their owner run %s")
-.formatted(name, installed, FUNCTIONS, obstacle, migrationSource()));
-}
-if (isSampled(connection)) {
+    if (installed < FUNCTIONS) {
+      throw new EventLogException(
+          kind,
+          ("the event log in the schema %s has version %s of the SQL functions, but this release"
+                  + " needs version %s and cannot migrate them (%s); have their owner run %s")
+              .formatted(name, installed, FUNCTIONS, obstacle, migrationSource()));
+    }
+    if (isSampled(connection)) {
       warn(
           "PostgreSQL keeps samples of the events in pg_stats, where erased data can remain until the"
               + " next ANALYZE; have a superuser run "
@@ -151,11 +145,10 @@ if (isSampled(connection)) {
     }
   }
 
-
   /** The migration also adapts to the tables' settings, so it may have work in the same version. */
   private boolean needsMigration(Connection connection) throws SQLException {
     int installed = installedVersion(connection);
-if (installed != FUNCTIONS) {
+    if (installed != FUNCTIONS) {
       return installed < FUNCTIONS;
     }
     // See view.sql: the function is strict unless the table has row security.

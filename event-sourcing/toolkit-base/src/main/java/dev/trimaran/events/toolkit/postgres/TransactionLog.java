@@ -16,7 +16,6 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.Predicate;
 
 /** The log as the application's transaction sees it; see {@link PostgresEventLog#inTransaction}. */
 record TransactionLog(
@@ -72,7 +71,8 @@ record TransactionLog(
   @Override
   public boolean forget(String subject) {
     Restrictions.subject(subject);
-    return erase(same -> new Erasures(schema, lockTimeout).forget(same, UUID.randomUUID(), subject));
+    return erase(
+        same -> new Erasures(schema, lockTimeout).forget(same, UUID.randomUUID(), subject));
   }
 
   @Override

@@ -2,7 +2,6 @@ package dev.trimaran.events.toolkit.process;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
 
 /**
  * An action taken by a process, which is one instance of a process manager. Actions are stored in
@@ -27,9 +26,9 @@ public sealed interface Action {
   }
 
   /**
-   * Like {@link Remind}, but sets the deadline at an instant. If the instant precedes the input that
-   * is being handled, the deadline is due at the time of that input. Several such deadlines expire in
-   * the order of their instants.
+   * Like {@link Remind}, but sets the deadline at an instant. If the instant precedes the input
+   * that is being handled, the deadline is due at the time of that input. Several such deadlines
+   * expire in the order of their instants.
    */
   record RemindAt(String deadline, Instant instant) implements Action {}
 

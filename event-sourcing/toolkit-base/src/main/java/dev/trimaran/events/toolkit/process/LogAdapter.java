@@ -26,7 +26,6 @@ abstract class LogAdapter implements Adapter {
   private final List<? extends ProcessListener> listeners;
   private final DueTimes dueTimes = new DueTimes();
   private LagMeter meter;
-  
 
   LogAdapter(
       WorkerLog streams,

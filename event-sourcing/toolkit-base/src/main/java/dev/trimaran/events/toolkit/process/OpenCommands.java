@@ -79,8 +79,10 @@ final class OpenCommands {
   }
 
   /**
-   * Returns whether the checkpoint proves that a step's commands have run. In a log that release 0.7.0 has written, a checkpoint can have passed a former holder's late step, although nobody has executed that step. A process's last chain before the checkpoint therefore counts
-   * as unfinished. Sending its commands again is safe if the step records their outcomes.
+   * Returns whether the checkpoint proves that a step's commands have run. In a log that release
+   * 0.7.0 has written, a checkpoint can have passed a former holder's late step, although nobody
+   * has executed that step. A process's last chain before the checkpoint therefore counts as
+   * unfinished. Sending its commands again is safe if the step records their outcomes.
    */
   private boolean isFinished(StepHistory history, RecordedStep repeated, long inputPosition) {
     long resetAt = inputPosition < kept.deliveredBefore() ? kept.before() : -1;

@@ -25,7 +25,8 @@ import java.util.concurrent.ConcurrentSkipListSet;
  * those events.
  *
  * <p>PostgreSQL and Trimaran's store reject a client that has seen a lost event, so they never get
- * such a checkpoint. This class serves the logs without such a guard, such as an application's own. It is thread-safe.
+ * such a checkpoint. This class serves the logs without such a guard, such as an application's own.
+ * It is thread-safe.
  */
 final class OwnWrites {
 

@@ -171,8 +171,10 @@ final class ProcessAdapter<S, E> extends LogAdapter {
     }
 
     /**
-     * A log without a guard can lose a holder's claim, and give the claim's revision to the next holder. The former holder then passes the fence, and can fail before it has executed its late step. If that step has expired a deadline, no later input leads to it. A checkpoint
-     * must therefore not pass the step, so that the next tenure resumes its process.
+     * A log without a guard can lose a holder's claim, and give the claim's revision to the next
+     * holder. The former holder then passes the fence, and can fail before it has executed its late
+     * step. If that step has expired a deadline, no later input leads to it. A checkpoint must
+     * therefore not pass the step, so that the next tenure resumes its process.
      */
     @Override
     boolean hasLateStepBefore(long position) {

@@ -258,11 +258,10 @@ final class ProcessInstance<S, E> {
   }
 
   private static ProcessStep.Entry reminded(String deadline, Instant instant, Instant now) {
-// With an earlier due time, the deadline could overtake an unreadable event (rule 10), and the
+    // With an earlier due time, the deadline could overtake an unreadable event (rule 10), and the
     // delays that its expiry sets would already have passed.
     Instant due = instant.isBefore(now) ? now : instant;
-    return new ProcessStep.Entry.Reminded(
-        deadline, Duration.between(now, due), due, instant);
+    return new ProcessStep.Entry.Reminded(deadline, Duration.between(now, due), due, instant);
   }
 
   private ProcessStep.Entry entry(Action action, Instant now) {
@@ -271,8 +270,9 @@ final class ProcessInstance<S, E> {
         definition.deciderOf(command);
         yield new ProcessStep.Entry.Sent(stream, json.toJson(command));
       }
-      case Action.Remind(String deadline, Duration after) -> new ProcessStep.Entry.Reminded(deadline, after, due(now, after), null);
-case Action.RemindAt(String deadline, Instant instant) -> reminded(deadline, instant, now);
+      case Action.Remind(String deadline, Duration after) ->
+          new ProcessStep.Entry.Reminded(deadline, after, due(now, after), null);
+      case Action.RemindAt(String deadline, Instant instant) -> reminded(deadline, instant, now);
       case Action.Cancel(String deadline) -> new ProcessStep.Entry.Cancelled(deadline);
       case Action.Remember(Object fact) -> new ProcessStep.Entry.Remembered(json.toJson(fact));
       case Action.End() -> new ProcessStep.Entry.Ended();

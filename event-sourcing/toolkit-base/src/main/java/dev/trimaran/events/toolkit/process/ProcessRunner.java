@@ -180,7 +180,8 @@ final class ProcessRunner<S, E> {
 
   /**
    * Returns the first step of the process's last chain if this holder did not write it, because the
-   * step's commands may not have run. A former holder can store such a step if a log without a guard has lost that holder's claim.
+   * step's commands may not have run. A former holder can store such a step if a log without a
+   * guard has lost that holder's claim.
    */
   private @Nullable RecordedStep lateStep(long unseenFrom) {
     RecordedStep first = history.firstStepFrom(history.chainBefore(history.end()));

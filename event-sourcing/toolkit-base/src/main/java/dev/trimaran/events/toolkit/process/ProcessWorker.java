@@ -240,7 +240,6 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
     return LogAdapter.lagOf(running.runner().worker());
   }
 
-
   /**
    * Returns the stuck processes if this worker is active. A process is stuck when it has failed to
    * handle an input, such as an event or an expired deadline. It then receives no further inputs

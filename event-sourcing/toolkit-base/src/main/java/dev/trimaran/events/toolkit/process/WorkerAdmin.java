@@ -26,7 +26,10 @@ public interface WorkerAdmin {
     return new LogAdmin(log, WorkerLog.Kind.HANDLER);
   }
 
-  /** Returns an instance for the process managers of a log. It lists a process manager whose checkpoint release 0.4.0 stored only after that worker has started again. */
+  /**
+   * Returns an instance for the process managers of a log. It lists a process manager whose
+   * checkpoint release 0.4.0 stored only after that worker has started again.
+   */
   static WorkerAdmin processes(EventLog log) {
     return new LogAdmin(log, WorkerLog.Kind.PROCESS);
   }

@@ -78,7 +78,6 @@ final class WorkerLease {
     return joinedAt;
   }
 
-
   /** Creates the checkpoint if there is none, without acquiring the lease. */
   void prepare() {
     if (event == null) {

@@ -31,8 +31,6 @@ final class KnownCommands {
   private final Set<Long> ids = new LinkedHashSet<>();
   private boolean complete = true;
 
-
-
   /** Adds an event id. Ids that are not version 3 UUIDs are ignored. */
   void add(UUID event) {
     if (event.version() != 3 || !ids.add(event.getLeastSignificantBits())) {
@@ -46,10 +44,7 @@ final class KnownCommands {
     }
   }
 
-
-  /**
-   * Returns whether the set is complete, that is, no id has been evicted. 
-   */
+  /** Returns whether the set is complete, that is, no id has been evicted. */
   boolean isComplete() {
     return complete;
   }

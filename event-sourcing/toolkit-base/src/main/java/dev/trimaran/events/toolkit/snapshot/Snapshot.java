@@ -1,7 +1,6 @@
 package dev.trimaran.events.toolkit.snapshot;
 
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a stream at a given revision.

@@ -1,6 +1,5 @@
 package dev.trimaran.events.toolkit.snapshot;
 
-import java.util.concurrent.atomic.AtomicBoolean;
 import dev.trimaran.events.toolkit.limits.StreamMetadata;
 import dev.trimaran.events.toolkit.limits.SubjectMetadata;
 import dev.trimaran.events.toolkit.log.Append;
@@ -23,7 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -78,15 +77,11 @@ public final class SnapshotStore {
     return snapshots;
   }
 
-
   /** Returns whether a snapshot of this state is due; see {@link SnapshotPolicy#isDue}. */
   public boolean isDue(Object state, long events, long bytes) {
     Snapshots.TypeSettings kind = snapshots.of(state);
     return kind != null && kind.policy().isDue(events, bytes);
   }
-
-
-
 
   /**
    * Returns whether a snapshot has the fields of the state's type. Its key usually proves that, but
@@ -130,7 +125,7 @@ public final class SnapshotStore {
   /** Logs a failure, which only costs time as long as the stream has its events. */
   void logFailure(String reason) {
     boolean isFirst = !hasLoggedFailure.getAndSet(true);
-var level = isFirst ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG;
+    var level = isFirst ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG;
     LOG.log(level, "cannot use a snapshot because {0}", reason);
   }
 
@@ -142,7 +137,6 @@ var level = isFirst ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG;
   void warnOnce(String topic, String message) {
     LOG.log(snapshots.recordWarning(topic), message);
   }
-
 
   Outcome replace(
       Snapshots.TypeSettings kind,
@@ -293,10 +287,7 @@ var level = isFirst ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG;
             List.of(StoredSnapshot.tagOf(stream))));
   }
 
-
-  /**
-   * Returns a request for the snapshots of a stream, including those that have been replaced.
-   */
+  /** Returns a request for the snapshots of a stream, including those that have been replaced. */
   public static Read readAll(String stream) {
     return TruncatedStream.query(List.of(StoredSnapshot.tagOf(stream))).upToDate();
   }

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A state that contains classes other than records, enums and JDK types stores all their fields,
  * except transient ones. Its snapshots from release 0.7.0 or earlier are used only if they are the
- * only copy, and have exactly those fields. 
+ * only copy, and have exactly those fields.
  *
  * <p>A snapshot of another schema is found by a query, which needs permission to read all events.
  * If a release before 0.6.0 saved it, it is found only if its schema has one of the three previous
@@ -71,7 +71,6 @@ public final class Snapshots {
   record TypeSettings(
       Class<?> type,
       String key,
-      
       List<String> knownKeys,
       Set<String> readableKeys,
       Set<String> unverifiedKeys,
@@ -118,8 +117,7 @@ public final class Snapshots {
       unverified.addAll(keys.subList(StateSchema.isOpen(state) ? 0 : 1, keys.size()));
     }
     return and(
-        new TypeSettings(
-            state, keys.getFirst(),  known, Set.copyOf(keys), unverified, policy));
+        new TypeSettings(state, keys.getFirst(), known, Set.copyOf(keys), unverified, policy));
   }
 
   /** Returns the current key, followed by the keys that earlier releases used. */

@@ -8,7 +8,6 @@ import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.serialization.PlainJson;
 import dev.trimaran.events.toolkit.serialization.Shredded;
-import dev.trimaran.events.toolkit.serialization.Subject;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.UUID;
@@ -147,10 +146,6 @@ record StoredSnapshot(
   /** Returns this snapshot with the given state. Its data must be readable. */
   <S> Snapshot<S> with(S state) {
     Saved data = Objects.requireNonNull(saved);
-    return new Snapshot<>(
-        state,
-        data.revision(),
-        data.event(),
-        data.position());
+    return new Snapshot<>(state, data.revision(), data.event(), data.position());
   }
 }

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a worker's jobs: on the threads that wait for it, or after {@link #start} in the background.
- * The runner uses platform threads, because virtual threads are not preempted: an application that keeps all carrier threads busy would delay the renewals of the lease.
+ * The runner uses platform threads, because virtual threads are not preempted: an application that
+ * keeps all carrier threads busy would delay the renewals of the lease.
  */
 public final class WorkerRunner {
   private static final long MAX_TICK_MS = 50;

@@ -162,7 +162,10 @@ final class Scenario implements AutoCloseable {
       Await.that("the handler has finished")
           .until(
               () -> WorkerAdmin.handlers(log).status(Application.HANDLER),
-              status -> status.position() > last && status.lag().orElseThrow() == 0 && status.stuck().isEmpty());
+              status ->
+                  status.position() > last
+                      && status.lag().orElseThrow() == 0
+                      && status.stuck().isEmpty());
     }
     instances.executeOnAll(Command.CLOSE_HANDLER);
 

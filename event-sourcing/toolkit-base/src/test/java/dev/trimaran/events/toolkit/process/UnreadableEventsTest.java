@@ -270,8 +270,7 @@ class UnreadableEventsTest {
   }
 
   @Test
-  void waitingEventsSurviveAStepThatAPausedFormerHolderStoresLate()
-      throws InterruptedException {
+  void waitingEventsSurviveAStepThatAPausedFormerHolderStoresLate() throws InterruptedException {
     write(0, "orders", new Placed("b"));
     write(1, "bank", new Paid("a"));
     write(8, "notes", new Noted("b", "late"));

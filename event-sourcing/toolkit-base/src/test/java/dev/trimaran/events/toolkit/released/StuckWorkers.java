@@ -8,11 +8,11 @@ import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
 import dev.trimaran.events.toolkit.process.Action;
-import dev.trimaran.events.toolkit.process.WorkerAdmin;
 import dev.trimaran.events.toolkit.process.HandlerFunction;
 import dev.trimaran.events.toolkit.process.Input;
 import dev.trimaran.events.toolkit.process.ProcessDefinition;
 import dev.trimaran.events.toolkit.process.ProcessWorker;
+import dev.trimaran.events.toolkit.process.WorkerAdmin;
 import dev.trimaran.events.toolkit.projection.JdbcDatabase;
 import dev.trimaran.events.toolkit.projection.Options;
 import dev.trimaran.events.toolkit.projection.Projection;
@@ -90,7 +90,8 @@ final class StuckWorkers {
           "three streams are stuck",
           () ->
               mail.isActive()
-                  && admin.list().stream().anyMatch(it -> it.stuck().size() == 3 && it.lag().orElseThrow() == 0));
+                  && admin.list().stream()
+                      .anyMatch(it -> it.stuck().size() == 3 && it.lag().orElseThrow() == 0));
     }
     admin.skip("mail", "order-c");
   }
@@ -111,8 +112,10 @@ final class StuckWorkers {
         "a stream is stuck",
         () ->
             admin.list().stream()
-                .anyMatch(
-                    it -> it.name().equals("shipping") && it.stuck().size() == 1 && it.lag().orElseThrow() == 0));
+                .anyMatch(it ->
+                    it.name().equals("shipping")
+                        && it.stuck().size() == 1
+                        && it.lag().orElseThrow() == 0));
     isRepaired.countDown();
     Await.until("the stream is resuming", () -> admin.status("shipping").stuck().isEmpty());
   }

@@ -8,7 +8,6 @@ import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
-import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.serialization.PlainJson;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,26 +4,20 @@ import dev.trimaran.base.tls.Tls;
 import dev.trimaran.base.tls.TlsProblem;
 import io.grpc.ChannelCredentials;
 import io.grpc.TlsChannelCredentials;
-import java.util.Collections;
-import java.util.Map;
 import java.util.Optional;
-import java.util.WeakHashMap;
 import javax.net.ssl.SSLException;
 
 /** Creates gRPC's TLS credentials, and explains why a handshake that used them failed. */
 final class Handshakes {
 
-  
-
   private Handshakes() {}
 
   static ChannelCredentials credentials(Tls tls) {
     return TlsChannelCredentials.newBuilder()
-            .keyManager(tls.keyManager())
-            .trustManager(tls.trustManager())
-            .build();
+        .keyManager(tls.keyManager())
+        .trustManager(tls.trustManager())
+        .build();
   }
-
 
   /**
    * Returns the reason why either side rejected the handshake. Returns empty for any other failure,

@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class HighWaterMark {
 
-
   /** An immutable list with at most one mark per incarnation. */
   private volatile List<SeenEvent> marks = List.of();
 
@@ -62,8 +61,7 @@ final class HighWaterMark {
     List<SeenEvent> kept = new ArrayList<>();
     SeenEvent latest = event;
     for (SeenEvent mark : marks) {
-      boolean isInSameLog =
-          mark.getIncarnation() == incarnation || sent.contains(mark);
+      boolean isInSameLog = mark.getIncarnation() == incarnation || sent.contains(mark);
       if (!isInSameLog) {
         kept.add(mark);
       } else if (latest == null || mark.getPosition() > latest.getPosition()) {

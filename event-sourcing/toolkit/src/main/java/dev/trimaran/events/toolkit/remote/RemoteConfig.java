@@ -1,8 +1,8 @@
 package dev.trimaran.events.toolkit.remote;
 
-import dev.trimaran.base.tls.Tls;
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.tls.ClientTls;
+import dev.trimaran.base.tls.Tls;
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
 import java.io.IOException;
@@ -18,14 +18,16 @@ import java.util.Optional;
  *
  * @param nodes the addresses of one or more cluster nodes, each as {@code host:port}
  * @param transport the gRPC channel credentials, either plaintext or TLS
- * @param tls the settings from which {@code transport} was created, which explain a rejected handshake; empty for plaintext and for the application's own credentials
+ * @param tls the settings from which {@code transport} was created, which explain a rejected
+ *     handshake; empty for plaintext and for the application's own credentials
  * @param login the user name and password, if the cluster requires authentication
  * @param timeout the total timeout of a call, including all retries
  * @param attemptTimeout how long to wait for one node before trying the next
  */
 public record RemoteConfig(
     List<String> nodes,
-    ChannelCredentials transport, Optional<Tls> tls,
+    ChannelCredentials transport,
+    Optional<Tls> tls,
     Optional<Login> login,
     Duration timeout,
     Duration attemptTimeout) {
@@ -62,7 +64,8 @@ public record RemoteConfig(
   public static RemoteConfig of(String nodes) {
     return new RemoteConfig(
         Arrays.asList(nodes.split(",")),
-        InsecureChannelCredentials.create(), Optional.empty(),
+        InsecureChannelCredentials.create(),
+        Optional.empty(),
         Optional.empty(),
         Duration.ofSeconds(10),
         Duration.ofSeconds(3));
@@ -130,7 +133,8 @@ public record RemoteConfig(
   /** Like {@link #withTlsFiles}, for the settings that all of Trimaran's clients share. */
   public RemoteConfig withClientTls(ClientTls files) throws IOException {
     Tls loaded = files.load();
-return new RemoteConfig(nodes, Handshakes.credentials(loaded), Optional.of(loaded), login, timeout, attemptTimeout);
+    return new RemoteConfig(
+        nodes, Handshakes.credentials(loaded), Optional.of(loaded), login, timeout, attemptTimeout);
   }
 
   /** Returns a copy that uses the given gRPC credentials. */

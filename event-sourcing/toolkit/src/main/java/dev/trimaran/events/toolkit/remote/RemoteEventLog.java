@@ -51,7 +51,7 @@ import java.util.function.BiFunction;
  *
  * <p>If a restore or a forced recovery loses an event that this client has read or written, all
  * further calls except {@link #report} fail as {@link EventLogException.Kind#INVALID}. The
- * application must then be restarted. 
+ * application must then be restarted.
  *
  * <pre>{@code
  * try (var log = RemoteEventLog.connect("10.0.0.1:2113,10.0.0.2:2113,10.0.0.3:2113")) { ... }
