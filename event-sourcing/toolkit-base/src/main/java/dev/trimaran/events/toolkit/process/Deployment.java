@@ -19,8 +19,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a checkpoint that lets instances with different definitions take turns. Release 0.5.0
- * drops this part, so the other fields alone must lose no input. See the module's {@code
+ * The part of a checkpoint that lets instances with different definitions take turns. A checkpoint of release 0.5.0 lacks this part. See the module's {@code
  * FORMATS.md}.
  *
  * @param versions see {@link Versions}

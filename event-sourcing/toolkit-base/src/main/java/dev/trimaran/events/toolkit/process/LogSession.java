@@ -147,7 +147,7 @@ abstract class LogSession implements Adapter.CallingSession {
         List.of(coverage), backlogs, timers, unfinished, isChanged, dropped, requests);
   }
 
-  /** Waiting events are also stored as missed, so that release 0.5.0 delivers them. */
+  /** Waiting events are also stored as missed, so that a definition with other types delivers them. */
   private static Coverage toStore(Coverage coverage, @Nullable Waiting waiting) {
     return waiting == null ? coverage : coverage.rewind(waiting.from());
   }

@@ -37,11 +37,11 @@ record ProcessProgress(
     List<Stuck> stuck,
     @Nullable Details details) {
 
-  /** The reason of a process that is catching up. Earlier releases regard that process as stuck. */
+  /** The reason of a process that is catching up.  */
   static final String RESUMING = "waits for another retry";
 
   /**
-   * The fields that earlier releases ignore.
+   * The fields that a checkpoint of release 0.4.0 lacks.
    *
    * @param types see {@link Coverage}, also for {@code missed}
    * @param dueUs see {@link Checkpoint#dueUs}

@@ -78,8 +78,7 @@ final class StepLog {
   private static final String OUTCOME = "outcome";
 
   /**
-   * An outcome is stored as a field of an empty step, because release 0.4.0 fails on other event
-   * types. All outcomes have this input, so earlier releases count them as one step.
+   * An outcome is stored as a field of an empty step with this input.
    */
   private static final UUID OUTCOME_INPUT = new UUID(0, 0);
 

@@ -75,7 +75,7 @@ record WorkerLog(EventLog log, Kind kind, String name) {
   /** Records that the lease of a process manager has changed hands. */
   record Holder(String owner) {}
 
-  /** Release 0.5.0 announces no versions. */
+  /** The versions are null in an announcement that release 0.5.0 stored. */
   record Announcement(
       String stream, String instance, List<String> types, @Nullable Map<String, Integer> versions) {
     Payload.Peer peer(boolean isRecent) {

@@ -355,8 +355,8 @@ public final class SnapshotSession<S> {
         warn(
             old,
             "is the only copy of its events, and is not replaced because the stream has gained a"
-                + " second data subject. Call EventStore.snapshot once no release before 0.6.0 is"
-                + " running; erasing any of the subjects then erases the state");
+                + " second data subject. Call EventStore.snapshot to replace it;"
++ " erasing any of the subjects then erases the state");
         return false;
       }
       return hasEvent(last);

@@ -35,7 +35,7 @@ record SplitKey(
   /** Every command reads all shares. */
   static final int MAX_SUBJECTS = 32;
 
-  /** Releases before 0.6.0 ignore a snapshot of this format. */
+  /** The format of an encrypted snapshot. */
   private static final int FORMAT = 2;
 
   private static final int KEY_BYTES = 32;
