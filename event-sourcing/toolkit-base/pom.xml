@@ -13,7 +13,7 @@
 
   <properties>
     <module.name>dev.trimaran.events.toolkit</module.name>
-    <javadoc.sources>(?!events.toolkit.(limits|reset|worker)).+</javadoc.sources>
+    <javadoc.sources>(?!events.toolkit.(audit|limits|process.(checkpoint|deadlines|steps)|reset|worker)).+</javadoc.sources>
   </properties>
 
   <dependencies>

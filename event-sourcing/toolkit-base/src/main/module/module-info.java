@@ -6,6 +6,7 @@ open module dev.trimaran.events.toolkit {
   requires transitive tools.jackson.databind;
 
   exports dev.trimaran.events.toolkit;
+  exports dev.trimaran.events.toolkit.audit;
   exports dev.trimaran.events.toolkit.context;
   exports dev.trimaran.events.toolkit.decider;
   exports dev.trimaran.events.toolkit.limits;
@@ -13,6 +14,9 @@ open module dev.trimaran.events.toolkit {
   exports dev.trimaran.events.toolkit.memory;
   exports dev.trimaran.events.toolkit.postgres;
   exports dev.trimaran.events.toolkit.process;
+  exports dev.trimaran.events.toolkit.process.checkpoint;
+  exports dev.trimaran.events.toolkit.process.deadlines;
+  exports dev.trimaran.events.toolkit.process.steps;
   exports dev.trimaran.events.toolkit.projection;
   exports dev.trimaran.events.toolkit.reset;
   exports dev.trimaran.events.toolkit.serialization;

@@ -56,7 +56,7 @@ final class Erasure {
   private final class Search {
     private final EventLog log;
     private final String subject;
-    private final Read read = Tagging.read(events.subjectTypes(), PAGE_EVENTS);
+    private final Read read = Reads.ofTypes(events.subjectTypes()).upToDate().atMost(PAGE_EVENTS);
 
     /** The position of the subject's first unnamed event in each stream. */
     private final Map<String, Long> firstPositions = new HashMap<>();

@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.events.toolkit.audit.TagAudit;
 import dev.trimaran.events.toolkit.context.EventContext;
 import dev.trimaran.events.toolkit.context.Metadata;
 import dev.trimaran.events.toolkit.context.MetadataSource;

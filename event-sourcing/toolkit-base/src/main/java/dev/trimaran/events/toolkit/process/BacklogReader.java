@@ -1,5 +1,6 @@
 package dev.trimaran.events.toolkit.process;
 
+import dev.trimaran.events.toolkit.limits.Reads;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
@@ -86,7 +87,7 @@ final class BacklogReader {
 
   private Page readRange(long from, long before, int maxEvents) {
     Read read =
-        Read.matching(WorkerLog.query(session.types))
+        Reads.ofTypes(session.types)
             .upToDate()
             .from(from)
             .atMost(Math.clamp(before - from, 1, maxEvents));

@@ -2,6 +2,7 @@ package dev.trimaran.events.toolkit.process;
 
 import dev.trimaran.events.toolkit.context.EventContext;
 import dev.trimaran.events.toolkit.context.Metadata;
+import dev.trimaran.events.toolkit.process.steps.SubjectSource;
 import dev.trimaran.events.toolkit.worker.core.Payload;
 import java.time.Instant;
 import java.util.UUID;

@@ -1,5 +1,8 @@
 package dev.trimaran.events.toolkit.process;
 
+import dev.trimaran.events.toolkit.process.checkpoint.ProcessProgress;
+import dev.trimaran.events.toolkit.process.checkpoint.WorkerLog;
+import dev.trimaran.events.toolkit.process.deadlines.StoredDeadlines;
 import dev.trimaran.events.toolkit.worker.WorkerClock;
 import java.time.Instant;
 import java.util.Map;
@@ -29,7 +32,7 @@ final class DueTimes {
       var limited =
           new WorkerLog(new LimitedLog(streams.log(), maxBytes), streams.kind(), streams.name());
       long[] timesUs =
-          Recovery.activeDeadlines(limited, worker.progress()).stream()
+          StoredDeadlines.active(limited, worker.progress()).stream()
               .mapToLong(deadline -> WorkerClock.micros(deadline.due()))
               .toArray();
       loaded = new Loaded(worker.updated(), worker.progress(), () -> LongStream.of(timesUs));

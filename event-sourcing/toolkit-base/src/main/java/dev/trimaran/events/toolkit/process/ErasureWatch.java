@@ -2,6 +2,9 @@ package dev.trimaran.events.toolkit.process;
 
 import dev.trimaran.events.toolkit.log.EventQuery;
 import dev.trimaran.events.toolkit.log.Read;
+import dev.trimaran.events.toolkit.process.steps.StepHistory;
+import dev.trimaran.events.toolkit.process.steps.StepLog;
+import dev.trimaran.events.toolkit.process.steps.SubjectSource;
 import dev.trimaran.events.toolkit.serialization.Shredded;
 import dev.trimaran.events.toolkit.worker.WorkerClock;
 import dev.trimaran.events.toolkit.worker.core.Obstacle;

@@ -1,9 +1,12 @@
 package dev.trimaran.events.toolkit.process;
 
+import dev.trimaran.events.toolkit.limits.Reads;
 import dev.trimaran.events.toolkit.log.KnownEvent;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
+import dev.trimaran.events.toolkit.process.checkpoint.ProcessProgress;
+import dev.trimaran.events.toolkit.process.checkpoint.WorkerLog;
 import dev.trimaran.events.toolkit.worker.CallMonitor;
 import dev.trimaran.events.toolkit.worker.EventPayload;
 import dev.trimaran.events.toolkit.worker.Worker;
@@ -89,7 +92,7 @@ final class HandlerAdapter extends LogAdapter {
   }
 
   private long firstEvent(List<String> types, long from) {
-    Page page = streams.firstPage(Read.matching(WorkerLog.query(types)).from(from).atMost(1));
+    Page page = streams.firstPage(Reads.ofTypes(types).from(from).atMost(1));
     return page.events().isEmpty() ? page.last() + 1 : page.events().getFirst().position();
   }
 

@@ -3,6 +3,8 @@ package dev.trimaran.events.toolkit.process;
 import dev.trimaran.base.Checks;
 import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.log.Timeouts;
+import dev.trimaran.events.toolkit.process.checkpoint.StartingPoint;
+import dev.trimaran.events.toolkit.process.checkpoint.WorkerLog;
 import dev.trimaran.events.toolkit.serialization.SerializationException;
 import dev.trimaran.events.toolkit.status.WorkerException;
 import dev.trimaran.events.toolkit.subscription.Backoff;

@@ -2,6 +2,7 @@ package dev.trimaran.events.toolkit.process;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.events.toolkit.log.EventLog;
+import dev.trimaran.events.toolkit.process.checkpoint.WorkerLog;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
 import java.util.Collections;
 import java.util.List;

@@ -2,6 +2,8 @@ package dev.trimaran.events.toolkit.process;
 
 import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.log.Timeouts;
+import dev.trimaran.events.toolkit.process.checkpoint.StoredStuck;
+import dev.trimaran.events.toolkit.process.checkpoint.WorkerLog;
 import dev.trimaran.events.toolkit.status.Lag;
 import dev.trimaran.events.toolkit.status.WorkerException;
 import dev.trimaran.events.toolkit.worker.RunningWorker;
@@ -122,7 +124,7 @@ public final class HandlerWorker implements AutoCloseable {
   public Optional<Throwable> failure() {
     Worker worker = running.runner().worker();
     // Only the streams in the checkpoint can be retried or skipped.
-    List<Stuck> stuck = WorkerLog.stuck(worker.query(WorkerCore::savedBacklogs));
+    List<StoredStuck> stuck = WorkerLog.stuck(worker.query(WorkerCore::savedBacklogs));
     String summary =
         stuck.size() < Settings.MAX_STUCK
             ? " has a stuck stream; "

@@ -1,6 +1,9 @@
 package dev.trimaran.events.toolkit.process;
 
 import dev.trimaran.events.toolkit.log.EventLog;
+import dev.trimaran.events.toolkit.process.checkpoint.StartingPoint;
+import dev.trimaran.events.toolkit.process.checkpoint.WorkerLease;
+import dev.trimaran.events.toolkit.process.checkpoint.WorkerLog;
 import dev.trimaran.events.toolkit.status.HungCall;
 import dev.trimaran.events.toolkit.status.Lag;
 import dev.trimaran.events.toolkit.worker.Adapter;

@@ -3,6 +3,11 @@ package dev.trimaran.events.toolkit.process;
 import dev.trimaran.base.Checks;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
+import dev.trimaran.events.toolkit.process.checkpoint.FinishedSteps;
+import dev.trimaran.events.toolkit.process.checkpoint.ProcessProgress;
+import dev.trimaran.events.toolkit.process.checkpoint.StoredStuck;
+import dev.trimaran.events.toolkit.process.checkpoint.StuckReasons;
+import dev.trimaran.events.toolkit.process.checkpoint.WorkerLog;
 import dev.trimaran.events.toolkit.status.Lag;
 import dev.trimaran.events.toolkit.worker.WorkerClock;
 import dev.trimaran.events.toolkit.worker.core.Coverage;
@@ -75,13 +80,13 @@ record LogAdmin(EventLog log, WorkerLog.Kind kind, DueTimes dueTimes) implements
     if (!stuck.isEmpty()) {
       stored.request(stuck, skip);
     }
-    return WorkerLog.explained(stuck);
+    return Stuck.explained(stuck);
   }
 
   private boolean canSkip(StoredBacklog stuck) {
     return kind != WorkerLog.Kind.PROCESS
         || !stuck.input().isEmpty()
-        || stuck.key().startsWith(RoutingSession.STREAM_PREFIX);
+        || stuck.key().startsWith(StoredStuck.STREAM_PREFIX);
   }
 
   @Override
@@ -111,7 +116,7 @@ record LogAdmin(EventLog log, WorkerLog.Kind kind, DueTimes dueTimes) implements
               + " that could be skipped: retry the process first");
     }
     stored.request(List.of(stuck), skip);
-    return WorkerLog.explained(List.of(stuck)).getFirst();
+    return Stuck.explained(List.of(stuck)).getFirst();
   }
 
   @Override

@@ -3,6 +3,13 @@ package dev.trimaran.events.toolkit.process;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
+import dev.trimaran.events.toolkit.process.checkpoint.Deployment;
+import dev.trimaran.events.toolkit.process.checkpoint.ProcessProgress;
+import dev.trimaran.events.toolkit.process.checkpoint.StoredStuck;
+import dev.trimaran.events.toolkit.process.checkpoint.StuckReasons;
+import dev.trimaran.events.toolkit.process.checkpoint.WorkerLease;
+import dev.trimaran.events.toolkit.process.checkpoint.WorkerLog;
+import dev.trimaran.events.toolkit.process.steps.OwnWrites;
 import dev.trimaran.events.toolkit.status.HungCall;
 import dev.trimaran.events.toolkit.status.WorkerException;
 import dev.trimaran.events.toolkit.worker.Adapter;
@@ -147,7 +154,9 @@ abstract class LogSession implements Adapter.CallingSession {
         List.of(coverage), backlogs, timers, unfinished, isChanged, dropped, requests);
   }
 
-  /** Waiting events are also stored as missed, so that a definition with other types delivers them. */
+  /**
+   * Waiting events are also stored as missed, so that a definition with other types delivers them.
+   */
   private static Coverage toStore(Coverage coverage, @Nullable Waiting waiting) {
     return waiting == null ? coverage : coverage.rewind(waiting.from());
   }
@@ -277,10 +286,10 @@ abstract class LogSession implements Adapter.CallingSession {
       return rejected();
     }
     undoneFrom = Math.max(undoneFrom, checkpoint.settledBefore());
-    List<Stuck> resuming =
+    List<StoredStuck> resuming =
         checkpoint.backlogs().stream()
             .filter(each -> each.reason() == null)
-            .map(each -> new Stuck(each.key(), each.position(), ProcessProgress.RESUMING))
+            .map(each -> new StoredStuck(each.key(), each.position(), ProcessProgress.RESUMING))
             .toList();
     var state = new WorkerLog.State(types, WorkerLog.stuck(checkpoint.backlogs()), resuming);
     var progress =
@@ -329,7 +338,7 @@ abstract class LogSession implements Adapter.CallingSession {
             checkpoint.dueUs(),
             checkpoint.backlogs().isEmpty() ? -1 : nextRequest,
             inputs,
-            own.resuming().stream().map(Stuck::key).toList(),
+            own.resuming().stream().map(StoredStuck::key).toList(),
             hung,
             evidence,
             Deployment.of(versions, checkpoint, coverage, processes, settled(processes)),

@@ -1,6 +1,8 @@
 package dev.trimaran.events.toolkit.process;
 
-import dev.trimaran.events.toolkit.process.StepLog.RecordedStep;
+import dev.trimaran.events.toolkit.process.checkpoint.FinishedSteps;
+import dev.trimaran.events.toolkit.process.steps.StepHistory;
+import dev.trimaran.events.toolkit.process.steps.StepLog.RecordedStep;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;

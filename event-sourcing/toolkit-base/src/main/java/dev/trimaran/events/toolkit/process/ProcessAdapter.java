@@ -4,6 +4,11 @@ import dev.trimaran.events.toolkit.decider.CommandHandler;
 import dev.trimaran.events.toolkit.decider.ConflictException;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.EventLogException;
+import dev.trimaran.events.toolkit.process.checkpoint.WorkerLog;
+import dev.trimaran.events.toolkit.process.steps.FencedLog;
+import dev.trimaran.events.toolkit.process.steps.LostSteps;
+import dev.trimaran.events.toolkit.process.steps.StepHistory;
+import dev.trimaran.events.toolkit.process.steps.StepLog;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
 import dev.trimaran.events.toolkit.serialization.ProcessValues;
 import dev.trimaran.events.toolkit.worker.CallMonitor;
@@ -138,7 +143,7 @@ final class ProcessAdapter<S, E> extends LogAdapter {
   public void report(Notice notice) {
     super.report(notice);
     if (notice instanceof Notice.KeyStuck failed) {
-      WorkerLog.explained(List.of(failed.backlog())).forEach(setup.onStuck());
+      Stuck.explained(List.of(failed.backlog())).forEach(setup.onStuck());
     } else if (notice instanceof Notice.FromCall(Runnable report)) {
       report.run();
     }
@@ -264,7 +269,7 @@ final class ProcessAdapter<S, E> extends LogAdapter {
         StepHistory history = deliver(item, monitor);
         return new Result.Called(
             history.deadlines().all().stream().map(Recovery::timer).toList(), history.end());
-      } catch (ProcessRunner.LostSteps e) {
+      } catch (LostSteps e) {
         return rejected();
       } catch (MonitoredDecider.Failure e) {
         return monitor.threw(e.thrown());

@@ -4,6 +4,7 @@ import dev.trimaran.base.Checks;
 import dev.trimaran.events.toolkit.decider.Decider;
 import dev.trimaran.events.toolkit.limits.HiddenTypes;
 import dev.trimaran.events.toolkit.log.Timeouts;
+import dev.trimaran.events.toolkit.process.checkpoint.StartingPoint;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.serialization.ProcessValues;
 import dev.trimaran.events.toolkit.serialization.ValueMapper;

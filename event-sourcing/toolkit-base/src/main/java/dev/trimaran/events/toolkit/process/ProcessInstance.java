@@ -6,7 +6,13 @@ import dev.trimaran.events.toolkit.decider.StateGuard;
 import dev.trimaran.events.toolkit.limits.SubjectMetadata;
 import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
-import dev.trimaran.events.toolkit.process.StepLog.RecordedStep;
+import dev.trimaran.events.toolkit.process.steps.Deadline;
+import dev.trimaran.events.toolkit.process.steps.LostSteps;
+import dev.trimaran.events.toolkit.process.steps.ProcessStep;
+import dev.trimaran.events.toolkit.process.steps.StepHistory;
+import dev.trimaran.events.toolkit.process.steps.StepLog;
+import dev.trimaran.events.toolkit.process.steps.StepLog.RecordedStep;
+import dev.trimaran.events.toolkit.process.steps.SubjectSource;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
 import dev.trimaran.events.toolkit.serialization.ProcessValues;
 import dev.trimaran.events.toolkit.serialization.VersionedEvent;
@@ -171,7 +177,7 @@ final class ProcessInstance<S, E> {
         throw e;
       }
       if (origin.equals(delivery.source())) {
-        throw new ProcessRunner.LostSteps(); // A new read omits or replaces the erased event.
+        throw new LostSteps(); // A new read omits or replaces the erased event.
       }
       return false;
     }

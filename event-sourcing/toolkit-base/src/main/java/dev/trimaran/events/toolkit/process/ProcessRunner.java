@@ -6,7 +6,13 @@ import dev.trimaran.events.toolkit.decider.Decider;
 import dev.trimaran.events.toolkit.decider.Decision;
 import dev.trimaran.events.toolkit.limits.EventIds;
 import dev.trimaran.events.toolkit.process.OpenCommands.Executed;
-import dev.trimaran.events.toolkit.process.StepLog.RecordedStep;
+import dev.trimaran.events.toolkit.process.steps.Deadline;
+import dev.trimaran.events.toolkit.process.steps.LostSteps;
+import dev.trimaran.events.toolkit.process.steps.OwnWrites;
+import dev.trimaran.events.toolkit.process.steps.ProcessStep;
+import dev.trimaran.events.toolkit.process.steps.StepHistory;
+import dev.trimaran.events.toolkit.process.steps.StepLog;
+import dev.trimaran.events.toolkit.process.steps.StepLog.RecordedStep;
 import dev.trimaran.events.toolkit.serialization.ProcessValues;
 import dev.trimaran.events.toolkit.worker.CallMonitor;
 import dev.trimaran.events.toolkit.worker.ProcessLimitException;
@@ -32,14 +38,6 @@ final class ProcessRunner<S, E> {
 
   /** The maximum number of attempts to write a step when other workers write concurrently. */
   private static final int MAX_WRITE_ATTEMPTS = 20;
-
-  /**
-   * The worker must reload its checkpoint, because another holder has taken the lease, or because
-   * steps, commands or the input have been lost or erased.
-   */
-  static final class LostSteps extends RuntimeException {
-    private static final long serialVersionUID = 1;
-  }
 
   private final ProcessInstance<S, E> instance;
   private final StepHistory history;

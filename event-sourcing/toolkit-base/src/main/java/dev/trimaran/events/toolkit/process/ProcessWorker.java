@@ -5,6 +5,7 @@ import dev.trimaran.events.toolkit.decider.CommandHandler;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.log.Timeouts;
+import dev.trimaran.events.toolkit.process.checkpoint.StartingPoint;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
 import dev.trimaran.events.toolkit.status.Lag;
 import dev.trimaran.events.toolkit.status.WorkerException;
@@ -250,7 +251,7 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
    * processes are stuck.
    */
   public List<Stuck> stuck() {
-    return WorkerLog.explained(running.runner().worker().query(WorkerCore::backlogs));
+    return Stuck.explained(running.runner().worker().query(WorkerCore::backlogs));
   }
 
   /**

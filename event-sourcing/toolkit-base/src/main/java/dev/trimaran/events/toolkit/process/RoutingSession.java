@@ -2,6 +2,11 @@ package dev.trimaran.events.toolkit.process;
 
 import dev.trimaran.events.toolkit.context.Metadata;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
+import dev.trimaran.events.toolkit.process.checkpoint.ProcessProgress;
+import dev.trimaran.events.toolkit.process.checkpoint.StoredStuck;
+import dev.trimaran.events.toolkit.process.deadlines.DeadlineCompaction;
+import dev.trimaran.events.toolkit.process.steps.DerivedIds;
+import dev.trimaran.events.toolkit.process.steps.SubjectSource;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
 import dev.trimaran.events.toolkit.worker.CallMonitor;
 import dev.trimaran.events.toolkit.worker.WorkerClock;
@@ -23,7 +28,6 @@ import java.util.concurrent.ConcurrentHashMap;
  * unreadable event is unknown, so that event's key is its stream.
  */
 abstract class RoutingSession<E> extends LogSession {
-  static final String STREAM_PREFIX = "stream:";
 
   final OpenCommands commands = new OpenCommands();
   private final DeadlineCompaction deadlines;
@@ -40,7 +44,9 @@ abstract class RoutingSession<E> extends LogSession {
     super(adapter);
     this.definition = definition;
     this.events = events;
-    this.deadlines = new DeadlineCompaction(streams, definition, adapter.clock);
+    this.deadlines =
+        new DeadlineCompaction(
+            streams, definition.deadlineRenames(), definition.lease(), adapter.clock);
   }
 
   @Override
@@ -75,7 +81,7 @@ abstract class RoutingSession<E> extends LogSession {
 
   @Override
   void route(RecordedEvent event, CallMonitor monitor, List<Item> items) {
-    String stream = STREAM_PREFIX + event.stream();
+    String stream = StoredStuck.STREAM_PREFIX + event.stream();
     if (skips.contains(new WorkerInput.Retry(stream, event.position(), "", true))) {
       return;
     }

@@ -1,5 +1,8 @@
 package dev.trimaran.events.toolkit.process;
 
+import dev.trimaran.events.toolkit.process.checkpoint.ProcessProgress;
+import dev.trimaran.events.toolkit.process.checkpoint.WorkerLog;
+import dev.trimaran.events.toolkit.process.deadlines.StoredDeadlines;
 import dev.trimaran.events.toolkit.status.Lag;
 import dev.trimaran.events.toolkit.worker.LagMeter;
 import dev.trimaran.events.toolkit.worker.WorkerClock;
@@ -66,7 +69,7 @@ record StoredWorker(
         Optional.of(updated),
         coverage().readFrom(),
         lag,
-        WorkerLog.explained(backlogs),
+        Stuck.explained(backlogs),
         details.hung(),
         details.missed().keySet().stream()
             .filter(type -> !details.types().contains(type))
@@ -122,7 +125,7 @@ record StoredWorker(
     Set<String> keys = stuck().stream().map(StoredBacklog::key).collect(Collectors.toSet());
     Optional<StoredBacklog> firstHold =
         stuck().stream().min(Comparator.comparingLong(StoredBacklog::holdsAfterUs));
-    return Recovery.pendingDeadlines(streams, progress).stream()
+    return StoredDeadlines.pending(streams, progress).stream()
         .filter(each -> !each.due().isAfter(dueBy))
         .map(each -> {
           Optional<String> waitsFor =

@@ -1,5 +1,10 @@
 package dev.trimaran.events.toolkit.process;
 
+import dev.trimaran.events.toolkit.worker.FailureText;
+import dev.trimaran.events.toolkit.worker.core.StoredBacklog;
+import java.util.Comparator;
+import java.util.List;
+
 /**
  * A process (an instance of a process manager) that failed to handle an event or another {@link
  * Input}. The process is suspended until it is {@linkplain ProcessWorker#retry retried}. Other
@@ -14,4 +19,18 @@ package dev.trimaran.events.toolkit.process;
  * @param position the log position of the first event that is waiting to be delivered
  * @param reason a description of the failure
  */
-public record Stuck(String key, long position, String reason) {}
+public record Stuck(String key, long position, String reason) {
+
+  /**
+   * Returns the keys whose next input has failed. Events that hold deadlines come first, and say
+   * so.
+   */
+  static List<Stuck> explained(List<StoredBacklog> backlogs) {
+    return backlogs.stream()
+        .filter(each -> each.reason() != null)
+        .sorted(Comparator.comparingLong(StoredBacklog::holdsAfterUs))
+        .map(each ->
+            new Stuck(each.key(), each.position(), each.reason() + FailureText.consequence(each)))
+        .toList();
+  }
+}

@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit.process;
 
 import dev.trimaran.events.toolkit.log.EventLog;
+import dev.trimaran.events.toolkit.process.checkpoint.WorkerLog;
 import dev.trimaran.events.toolkit.status.Lag;
 import java.time.Instant;
 import java.util.List;

@@ -25,6 +25,14 @@
  * the same kind of lease. It has no state and records no steps: it calls code with a side effect,
  * at least once for each event.
  *
+ * <p>{@link dev.trimaran.events.toolkit.process.WorkerAdmin} inspects, retries and resets the
+ * workers of every kind.
+ *
+ * <p>To read the implementation, start with {@code ProcessRunner}, which delivers one input, or
+ * with {@code HandlerAdapter}, which makes one call. {@code LogSession} is the part that both
+ * share. The subpackages hold what the workers store: {@code steps}, the lease and its {@code
+ * checkpoint}, and snapshots of {@code deadlines}.
+ *
  * <p>See {@code docs/internals/toolkit.md} for details.
  */
 @NullMarked

@@ -13,7 +13,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The part of a checkpoint that releases before 0.5.0 did not store. A row of {@code
- * trimaran_checkpoint_details} counts only while it has the epoch of its checkpoint, because those releases changed the epoch but kept the row.
+ * trimaran_checkpoint_details} counts only while it has the epoch of its checkpoint, because those
+ * releases changed the epoch but kept the row.
  *
  * @param types see {@link Coverage}, also for {@code missed}
  * @param reading null if release 0.5.0 wrote the row

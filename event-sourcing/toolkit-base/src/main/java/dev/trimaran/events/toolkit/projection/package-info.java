@@ -30,12 +30,25 @@
  * may depend on its rows. Only if the streams are independent is the event's stream
  * <em>quarantined</em> (suspended) while the others continue.
  *
- * <p>The main classes, starting with the lowest layer, are as follows. {@code Database} and {@code
- * Dialect} hide the differences between SQLite, H2 and PostgreSQL. {@code ProjectionRegistry}
- * stores owners and checkpoints. {@code ReadModelWriter} applies the events of one partition, and
- * {@code WriteGate} decides how many partitions write at once. {@code OwnedProjection} and {@code
- * LiveProjection} connect a projection to the shared worker, and {@code Rebuild} fills a new
- * generation.
+ * <p>The implementation has six jobs. Start with {@code ReadModelWriter}, which commits one batch.
+ *
+ * <ul>
+ *   <li><b>Running.</b> {@code OwnedProjection} and {@code LiveProjection} connect a projection to
+ *       the shared worker, and {@code ProjectionSession} is one period of ownership.
+ *   <li><b>Writing.</b> {@code ReadModelWriter} applies the events of one partition, {@code
+ *       CheckpointUpdate} fences its transaction, and {@code WriteGate} decides how many partitions
+ *       write at once. {@code Outbox} stores the effects.
+ *   <li><b>Failed events.</b> {@code Quarantine} stores the suspended streams, and {@code
+ *       QuarantineRetry} resumes them.
+ *   <li><b>Rebuilding.</b> {@code Rebuild} fills a new generation through {@code CatchUp}. {@code
+ *       TableGenerations} creates its tables and switches the views.
+ *   <li><b>Databases.</b> {@code ProjectionRegistry} stores owners and checkpoints. {@code
+ *       Database} and {@code Dialect} hide the differences between SQLite, H2 and PostgreSQL. The
+ *       classes named {@code Postgres...} carry grants, policies and dependent views over to a new
+ *       generation.
+ *   <li><b>SQL files.</b> {@code SqlProjection} parses a projection that is written in SQL, and
+ *       {@code SqlHandlers} runs its statements.
+ * </ul>
  *
  * <p>See {@code docs/internals/toolkit.md} for details.
  */

@@ -5,7 +5,8 @@ import java.util.List;
 
 /**
  * The list of commands in a snapshot, oldest first. Besides IDs, the list can have a pointer into
- * the {@link CommandIndex}, which covers all commands before the pointer. The pointer has the size of an ID, so it can also occur in a list that release 0.5.0 has extended.
+ * the {@link CommandIndex}, which covers all commands before the pointer. The pointer has the size
+ * of an ID, so it can also occur in a list that release 0.5.0 has extended.
  *
  * @param isComplete whether the list has all IDs of the state
  */

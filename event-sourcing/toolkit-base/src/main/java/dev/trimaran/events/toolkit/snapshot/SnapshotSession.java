@@ -356,7 +356,7 @@ public final class SnapshotSession<S> {
             old,
             "is the only copy of its events, and is not replaced because the stream has gained a"
                 + " second data subject. Call EventStore.snapshot to replace it;"
-+ " erasing any of the subjects then erases the state");
+                + " erasing any of the subjects then erases the state");
         return false;
       }
       return hasEvent(last);

@@ -37,7 +37,7 @@ record StoredSnapshot(
   /** The same format, with a state that the application's mapper wrote. 2 is a {@link SplitKey}. */
   static final int MAPPED_FORMAT = 3;
 
-  /** A snapshot as JSON.  */
+  /** A snapshot as JSON. */
   record Saved(
       JsonNode state,
       long revision,

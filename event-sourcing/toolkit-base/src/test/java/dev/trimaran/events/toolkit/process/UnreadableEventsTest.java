@@ -13,6 +13,12 @@ import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.StreamAppend;
 import dev.trimaran.events.toolkit.memory.MemoryEventLog;
+import dev.trimaran.events.toolkit.process.checkpoint.FinishedSteps;
+import dev.trimaran.events.toolkit.process.checkpoint.ProcessProgress;
+import dev.trimaran.events.toolkit.process.checkpoint.StoredStuck;
+import dev.trimaran.events.toolkit.process.checkpoint.WorkerLog;
+import dev.trimaran.events.toolkit.process.steps.StepHistory;
+import dev.trimaran.events.toolkit.process.steps.StepLog;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.worker.core.Settings;
 import java.time.Duration;
@@ -212,7 +218,7 @@ class UnreadableEventsTest {
     admin.retry("shop", "a");
 
     assertThat(run(OLD)).containsExactly("a bad");
-    assertThat(checkpoint().stuck()).extracting(Stuck::key).containsExactly("stream:bank");
+    assertThat(checkpoint().stuck()).extracting(StoredStuck::key).containsExactly("stream:bank");
     assertThat(run(NEW)).containsExactly("a paid", "a late");
   }
 
@@ -225,7 +231,7 @@ class UnreadableEventsTest {
     failing.clear();
 
     assertThat(run(NEW)).containsExactly("x paid", "a next");
-    assertThat(checkpoint().stuck()).extracting(Stuck::key).containsExactly("b");
+    assertThat(checkpoint().stuck()).extracting(StoredStuck::key).containsExactly("b");
   }
 
   @Test

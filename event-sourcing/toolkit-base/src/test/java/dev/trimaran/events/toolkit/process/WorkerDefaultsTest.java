@@ -15,6 +15,7 @@ import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.StreamAppend;
 import dev.trimaran.events.toolkit.memory.ManualClock;
 import dev.trimaran.events.toolkit.memory.MemoryEventLog;
+import dev.trimaran.events.toolkit.process.checkpoint.WorkerLog;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.status.WorkerException;
 import dev.trimaran.testsupport.Await;
