@@ -61,13 +61,14 @@ class VirtualThreadsTest {
   @Test
   void aWorkerRunsWhileTheApplicationOccupiesAllCarrierThreads() throws Exception {
     var isDone = new AtomicBoolean();
+    var computed = new AtomicInteger();
     try (var store = EventStore.over(memory, events);
         var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       try {
         for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
           threads.execute(() -> {
             while (!isDone.get()) {
-              Thread.onSpinWait();
+              computed.incrementAndGet();
             }
           });
         }
