@@ -98,7 +98,7 @@
                     <include>cache/cluster/src/main/java/**</include>
                     <include>event-sourcing/core/src/main/java/**</include>
                     <include>event-sourcing/toolkit-base/src/main/java/**</include>
-                    <include>event-sourcing/examples/src/main/java/dev/trimaran/events/examples/bank/Transfers.java</include>
+                    <include>event-sourcing/examples/src/main/java/dev/trimaran/events/examples/order/Payment.java</include>
                     <include>examples/bank/src/main/java/**</include>
                   </includes>
                 </resource>

@@ -4,13 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.chaos.process.cluster.Port;
-import dev.trimaran.events.examples.bank.Account;
-import dev.trimaran.events.examples.bank.Account.Active;
-import dev.trimaran.events.examples.bank.AccountCommand.Deposit;
-import dev.trimaran.events.examples.bank.AccountCommand.Open;
-import dev.trimaran.events.examples.bank.AccountCommand.Transfer;
-import dev.trimaran.events.examples.bank.AccountEvent;
-import dev.trimaran.events.examples.bank.Transfers;
 import dev.trimaran.events.toolkit.EventStore;
 import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.remote.RemoteEventLog;
@@ -18,6 +11,8 @@ import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.snapshot.SnapshotPolicy;
 import dev.trimaran.events.toolkit.snapshot.Snapshots;
 import dev.trimaran.server.InProcessCluster;
+import dev.trimaran.server.events.Account.Open;
+import dev.trimaran.server.events.Account.Transfer;
 import dev.trimaran.testsupport.Await;
 import java.nio.file.Path;
 import java.util.UUID;
@@ -36,7 +31,7 @@ class BankOnServersTest {
   private static EventStore store(InProcessCluster servers) {
     return EventStore.over(
             RemoteEventLog.connect(servers.addresses(Port.EVENTS)),
-            JsonEvents.of(AccountEvent.class))
+            JsonEvents.of(Account.Event.class))
         .keeping(Snapshots.of(Account.class, SnapshotPolicy.everyEvents(10)));
   }
 
@@ -45,7 +40,7 @@ class BankOnServersTest {
     UUID command = UUID.nameUUIDFromBytes(id.getBytes(UTF_8));
     for (int attempt = 1; ; attempt++) {
       try {
-        store.handle("account-a", Account.DECIDER, new Transfer(id, "account-a", to, 1), command);
+        store.handle("account-a", Account.RULES, new Transfer(id, "account-a", to, 1), command);
         return;
       } catch (EventLogException e) {
         assertThat(attempt).as("attempts, the last of which failed: %s", e).isLessThan(100);
@@ -59,12 +54,11 @@ class BankOnServersTest {
             new InProcessCluster(directory, 3, "--roles=events").startAll();
         EventStore store = store(servers);
         EventStore elsewhere = store(servers)) {
-      store.handle("account-a", Account.DECIDER, new Open("ada"));
-      store.handle("account-a", Account.DECIDER, new Deposit(100));
-      store.handle("account-b", Account.DECIDER, new Open("bob"));
+      store.handle("account-a", Account.RULES, new Open(100));
+      store.handle("account-b", Account.RULES, new Open(0));
 
-      try (var one = store.worker(Transfers.PROCESS).start();
-          var other = elsewhere.worker(Transfers.PROCESS).start()) {
+      try (var one = store.worker(Account.TRANSFERS).start();
+          var other = elsewhere.worker(Account.TRANSFERS).start()) {
         for (int i = 0; i < TRANSFERS; i++) {
           if (i % 9 == 5) {
             servers.stop(i / 9 + 1);
@@ -77,15 +71,14 @@ class BankOnServersTest {
         assertThat(one.stuck()).isEmpty();
         assertThat(other.stuck()).isEmpty();
       }
-      assertThat(store.state("account-a", Account.DECIDER)).isEqualTo(new Active("ada", 88));
-      assertThat(store.state("account-b", Account.DECIDER)).isEqualTo(new Active("bob", 12));
+      assertThat(store.state("account-a", Account.RULES)).isEqualTo(new Account(true, 88));
+      assertThat(store.state("account-b", Account.RULES)).isEqualTo(new Account(true, 12));
     }
   }
 
   private static boolean isSettled(EventStore store) {
-    return store.state("account-a", Account.DECIDER) instanceof Active(var owner, long here)
-        && store.state("account-b", Account.DECIDER) instanceof Active(var unused, long there)
-        && here + there == 100
-        && there == TRANSFERS * 2 / 3;
+    long sender = store.state("account-a", Account.RULES).balance();
+    long recipient = store.state("account-b", Account.RULES).balance();
+    return sender + recipient == 100 && recipient == TRANSFERS * 2 / 3;
   }
 }

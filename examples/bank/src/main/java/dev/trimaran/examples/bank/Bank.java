@@ -2,7 +2,9 @@ package dev.trimaran.examples.bank;
 
 import dev.trimaran.events.toolkit.EventStore;
 import dev.trimaran.events.toolkit.decider.Decider;
+import dev.trimaran.events.toolkit.decider.WrongExpectedRevisionException;
 import dev.trimaran.events.toolkit.log.EventLog;
+import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.projection.Projector;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.snapshot.SnapshotPolicy;
@@ -18,8 +20,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 
 /** Takes one account through the features of the toolkit. The code is the same for every log. */
@@ -43,10 +43,8 @@ final class Bank {
     var snapshots = Snapshots.of(Account.class, SnapshotPolicy.everyEvents(100));
     try (var store = EventStore.over(log, JsonEvents.of(Event.class)).keeping(snapshots)) {
       var bank = new Bank(store);
-      bank.send("open", Account.RULES, new Open("Ann"));
-      bank.send("deposit", Account.RULES, new Deposit(100));
-      bank.send("overdraft", Account.RULES, new Withdraw(200));
-      bank.withdrawConcurrently();
+      bank.openAccount();
+      bank.resolveConflict();
       bank.loadFromSnapshot();
       bank.replay();
       bank.queryReadModel(database);
@@ -54,41 +52,61 @@ final class Bank {
     }
   }
 
-  private void send(String step, Decider<Command, Account, Event> rules, Command command) {
-    try {
-      var decision = store.handle(account, rules, command);
-      position = decision.position();
-      print(step, command + " stored " + decision.events());
-    } catch (Rejected e) {
-      print(step, command + " rejected, " + e.getMessage());
-    }
+  private void openAccount() {
+    heading("1. Commands append events, or are rejected");
+    send("Ann", new Open("Ann"), ExpectedRevision.NO_STREAM);
+    send("Ann", new Deposit(100), ExpectedRevision.ANY);
+    send("Ann", new Withdraw(200), ExpectedRevision.ANY);
   }
 
   /**
-   * Forces a race: writer 2 withdraws after writer 1 has read the account, but before writer 1
-   * appends. The store detects the conflict, and lets writer 1 decide again on the new balance.
+   * Two writers see the same balance, which covers only one of their withdrawals. Each command
+   * names the revision that its writer has seen, so the store rejects the later command.
    */
-  private void withdrawConcurrently() {
-    var firstAttempt = new AtomicBoolean(true);
-    Runnable otherWriter = () -> send("writer 2", Account.RULES, new Withdraw(80));
-    Decider<Command, Account, Event> slowRules =
-        Decider.of(
-            Account.INITIAL,
-            (command, state) -> {
-              print("writer 1", "reads the balance " + state.balance());
-              if (firstAttempt.getAndSet(false)) {
-                CompletableFuture.runAsync(otherWriter).join();
-              }
-              return Account.decide(command, state);
-            },
-            Account::evolve);
-    send("writer 1", slowRules, new Withdraw(70));
+  private void resolveConflict() {
+    heading("2. Optimistic locking detects a conflict between two writers");
+    var seenByFirst = read("writer 1");
+    var seenBySecond = read("writer 2");
+    send("writer 2", new Withdraw(80), seenBySecond);
+    send("writer 1", new Withdraw(70), seenByFirst);
+
+    heading("3. Writer 1 resolves the conflict: it reads the account again, and decides again");
+    seenByFirst = read("writer 1");
+    send("writer 1", new Withdraw(70), seenByFirst);
+    send("writer 1", new Withdraw(15), seenByFirst);
+  }
+
+  /** Loads the account, and returns the expectation that it is still at the same revision. */
+  private ExpectedRevision read(String writer) {
+    var seen = store.load(account, Account.RULES);
+    print(
+        writer, "reads the balance " + seen.state().balance() + " at revision " + seen.revision());
+    return ExpectedRevision.exactly(seen.revision());
+  }
+
+  private void send(String writer, Command command, ExpectedRevision expected) {
+    String result;
+    try {
+      var decision = store.handle(account, expected, Account.RULES, command);
+      position = decision.position();
+      result = "appended " + decision.events() + " at revision " + decision.revision();
+    } catch (Rejected e) {
+      result = "rejected, " + e.getMessage();
+    } catch (WrongExpectedRevisionException e) {
+      result = "conflict, the account is now at revision " + e.actual();
+    }
+    String condition =
+        expected instanceof ExpectedRevision.Exactly(long revision)
+            ? " expecting revision " + revision
+            : "";
+    print(writer, command + condition + ": " + result);
   }
 
   /** Saves a snapshot before the policy would, and shows that only later events are applied. */
   private void loadFromSnapshot() {
+    heading("4. A snapshot shortens the replay");
     print("snapshot", store.snapshot(account, Account.RULES) ? "saved" : "not saved");
-    send("deposit", Account.RULES, new Deposit(5));
+    send("Ann", new Deposit(5), ExpectedRevision.ANY);
 
     var applied = new ArrayList<Event>();
     Decider<Command, Account, Event> recordingRules =
@@ -105,15 +123,19 @@ final class Bank {
 
   /** Computes every past state from the events alone. */
   private void replay() {
+    heading("5. A replay gives every past state");
     Account state = Account.INITIAL;
+    long revision = 0;
     for (Object event : store.read(account)) {
       state = Account.evolve(state, (Event) event);
-      print("replay", "balance " + state.balance() + " after " + event);
+      print("revision " + revision, "balance " + state.balance() + " after " + event);
+      revision++;
     }
   }
 
   /** The table is updated in the background, so the query first waits for the last event. */
   private void queryReadModel(DataSource database) throws InterruptedException, SQLException {
+    heading("6. A projection builds a read model");
     var projector = Projector.of(store.log(), store.events(), database);
     try (var projection = projector.async(Balances.PROJECTION)) {
       if (!projection.await(position, TIMEOUT)) {
@@ -125,11 +147,12 @@ final class Bank {
   }
 
   /**
-   * The handler continues from its checkpoint in the log, so it receives this run's withdrawal but
+   * The handler continues from its checkpoint in the log, so it receives this run's withdrawals but
    * not the earlier ones. A service would keep the handler running, and would pass {@code
    * call.idempotencyKey()} to its mail provider, because a crash can repeat a call.
    */
   private void sendNotifications() throws InterruptedException {
+    heading("7. A handler reacts to each withdrawal");
     try (var handler =
         store
             .handler("notifications")
@@ -141,7 +164,11 @@ final class Bank {
     }
   }
 
+  private static void heading(String text) {
+    IO.println("\n" + text);
+  }
+
   private static void print(String step, Object result) {
-    System.out.printf("%-11s %s%n", step + ":", result);
+    System.out.printf("   %-11s %s%n", step, result);
   }
 }
