@@ -59,7 +59,7 @@
           <executable>${java.home}/bin/java</executable>
           <commandlineArgs>
             --enable-native-access=ALL-UNNAMED -Dorg.slf4j.simpleLogger.defaultLogLevel=error
-            -cp %classpath dev.trimaran.examples.locks.Billing
+            -cp %classpath Billing
           </commandlineArgs>
         </configuration>
       </plugin>

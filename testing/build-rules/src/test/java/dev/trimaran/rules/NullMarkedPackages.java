@@ -16,7 +16,7 @@ final class NullMarkedPackages {
   static Set<String> missing(Collection<SourceFile> files) {
     Set<String> packages = new TreeSet<>();
     for (SourceFile file : files) {
-      if (file.path().endsWith(".java") && file.unit().getModule() == null) {
+      if (file.path().endsWith(".java") && file.unit().getModule() == null && !isCompact(file)) {
         packages.add(packageOf(file));
       }
     }
@@ -27,6 +27,11 @@ final class NullMarkedPackages {
             .map(NullMarkedPackages::packageOf)
             .collect(Collectors.toSet()));
     return packages;
+  }
+
+  /** An example can be a compact source file, which has no package to describe. */
+  private static boolean isCompact(SourceFile file) {
+    return file.path().startsWith("examples/") && file.text().contains("\nvoid main(");
   }
 
   private static boolean isMarkedAndDescribed(SourceFile file) {

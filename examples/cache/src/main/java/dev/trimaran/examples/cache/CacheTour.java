@@ -19,7 +19,7 @@ import redis.clients.jedis.params.SetParams;
  * Takes a cache cluster through six scenarios, and fails if it observes a wrong result. The servers
  * run in this JVM, and an ordinary Redis client sends all requests to them over loopback.
  */
-public final class CacheTour {
+final class CacheTour {
 
   private static final List<String> KEYS =
       IntStream.range(0, 1000).mapToObj(number -> "user:" + number).toList();
@@ -34,7 +34,7 @@ public final class CacheTour {
     redis = ring.client("n1");
   }
 
-  public static void main(String[] args) {
+  static void main() {
     var servers = TrimaranCluster.builder().nodes(4).shardedCache("--cache-failure-timeout=3s");
     try (var cluster = servers.build().start();
         var ring = new Ring(cluster)) {
@@ -50,7 +50,7 @@ public final class CacheTour {
   }
 
   private void basics() {
-    System.out.println("1. Get, set, delete and statistics");
+    IO.println("1. Get, set, delete and statistics");
     print("SET tea 490", redis.set("tea", "490"), "OK");
     print("GET tea", redis.get("tea"), "490");
     print("DEL tea", redis.del("tea"), 1L);
@@ -60,8 +60,7 @@ public final class CacheTour {
   }
 
   private void hashing() {
-    System.out.println(
-        "\n2. Consistent hashing spreads 1,000 keys over 256 shards (virtual nodes)");
+    IO.println("\n2. Consistent hashing spreads 1,000 keys over 256 shards (virtual nodes)");
     try (var pipeline = redis.pipelined()) {
       KEYS.forEach(key -> pipeline.set(key, valueOf(key)));
     }
@@ -70,7 +69,7 @@ public final class CacheTour {
   }
 
   private void expiry() {
-    System.out.println("\n3. A key expires, and is cleaned up although nobody reads it");
+    IO.println("\n3. A key expires, and is cleaned up although nobody reads it");
     print("SET otp 42 EX 1", redis.set("otp", "42", SetParams.setParams().ex(1)), "OK");
     await("the key expires", () -> ring.total("expired_keys") > 0);
     print("expired keys", ring.total("expired_keys"), 1L);
@@ -79,8 +78,7 @@ public final class CacheTour {
   }
 
   private void rebalancing() {
-    System.out.println(
-        "\n4. A node joins and another leaves, and only their share of the keys moves");
+    IO.println("\n4. A node joins and another leaves, and only their share of the keys moves");
     rebalance("n4 joins", () -> ring.add("n4"));
     printSpread(4);
     rebalance("n2 leaves", () -> ring.remove("n2"));
@@ -101,7 +99,7 @@ public final class CacheTour {
   }
 
   private void readRepair() {
-    System.out.println("\n5. A quorum read repairs a replica");
+    IO.println("\n5. A quorum read repairs a replica");
     String key = KEYS.getFirst();
     String replica = ring.locate(key).replica();
     print(replica + " stores " + key, ring.stores(replica, key), true);
@@ -117,7 +115,7 @@ public final class CacheTour {
   }
 
   private void gossip() {
-    System.out.println("\n6. Gossip suspects a crashed node and declares it dead");
+    IO.println("\n6. Gossip suspects a crashed node and declares it dead");
     ring.awaitRebalancing();
     print("n1 considers n3", ring.health("n3"), "alive");
     cluster.node("n3").kill();

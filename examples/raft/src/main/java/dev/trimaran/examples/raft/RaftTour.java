@@ -6,12 +6,10 @@ import java.util.List;
  * Takes Trimaran's Raft implementation through five scenarios, and fails if it breaks a rule. The
  * lines with a time are printed by the nodes as the events happen.
  */
-public final class RaftTour {
-
-  private RaftTour() {}
+final class RaftTour {
 
   /** The optional argument is the seed of the random election timeouts. */
-  public static void main(String[] args) {
+  void main(String[] args) {
     long seed = args.length == 0 ? 1 : Long.parseLong(args[0]);
     singleNode(new Cluster(1, seed));
 
@@ -23,7 +21,7 @@ public final class RaftTour {
   }
 
   private static void singleNode(Cluster cluster) {
-    System.out.println("1. A single node elects itself, because its own vote is a majority");
+    IO.println("1. A single node elects itself, because its own vote is a majority");
     Node leader = cluster.awaitLeaderAfter(0);
     cluster.show();
     check(leader.id().equals(leader.view().vote()), "the node has voted for itself");
@@ -76,7 +74,7 @@ public final class RaftTour {
   }
 
   private static void heading(String text) {
-    System.out.printf("%n%s%n", text);
+    IO.println("\n" + text);
   }
 
   private static void check(boolean holds, String expectation) {

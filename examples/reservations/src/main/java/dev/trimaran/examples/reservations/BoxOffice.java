@@ -15,11 +15,9 @@ import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 
 /** Runs {@link Seats} on three nodes. A real deployment gives each node its own process. */
-public final class BoxOffice {
+final class BoxOffice {
 
-  private BoxOffice() {}
-
-  public static void main(String[] args) throws Exception {
+  void main() throws Exception {
     var founders = FreePorts.pick(3).stream().map(port -> "127.0.0.1:" + port).toList();
     Path data = Files.createTempDirectory(Files.createDirectories(Path.of("target")), "seats");
     List<TypedNode<Seats, Command, Boolean>> nodes = new ArrayList<>();
@@ -33,9 +31,9 @@ public final class BoxOffice {
         .getLast()
         .onChange(change -> {
           switch (change) {
-            case Change.Gap(Seats state) -> System.out.println("seats: " + state.customers);
+            case Change.Gap(Seats state) -> IO.println("seats: " + state.customers);
             case Change.Applied(long index, Command command, Boolean accepted) -> {
-              System.out.println(command + (accepted ? "" : " is rejected"));
+              IO.println(command + (accepted ? "" : " is rejected"));
               if (command instanceof Seats.Expire) {
                 expired.countDown();
               }
@@ -48,7 +46,7 @@ public final class BoxOffice {
     send(nodes, new Seats.Reserve("1B", "bob"));
     nodes.removeFirst().close();
     expired.await();
-    System.out.println("sold: " + nodes.getLast().queryLocal(seats -> seats.customers));
+    IO.println("sold: " + nodes.getLast().queryLocal(seats -> seats.customers));
     nodes.forEach(TypedNode::close);
   }
 

@@ -13,11 +13,9 @@ import java.time.Duration;
 import java.util.List;
 
 /** Tests the bank in the simulator, and then runs it on three nodes, one of which restarts. */
-public final class ReplicatedBank {
+final class ReplicatedBank {
 
-  private ReplicatedBank() {}
-
-  public static void main(String[] args) throws IOException {
+  void main() throws IOException {
     simulate();
 
     // A real deployment runs each node in its own process, with a fixed address.
@@ -26,15 +24,15 @@ public final class ReplicatedBank {
     try (var second = TypedNode.start(Bank.class, options(2, founders, data));
         var third = TypedNode.start(Bank.class, options(3, founders, data))) {
       try (var first = TypedNode.start(Bank.class, options(1, founders, data))) {
-        System.out.println("node 1, deposit 100: " + first.execute(new Deposit("ann", 100)));
+        IO.println("node 1, deposit 100: " + first.execute(new Deposit("ann", 100)));
       }
-      System.out.println("node 1 has stopped");
-      System.out.println("node 2, withdraw 30: " + second.execute(new Withdraw("ann", 30)));
-      System.out.println("node 3, withdraw 80: " + third.execute(new Withdraw("ann", 80)));
+      IO.println("node 1 has stopped");
+      IO.println("node 2, withdraw 30: " + second.execute(new Withdraw("ann", 30)));
+      IO.println("node 3, withdraw 80: " + third.execute(new Withdraw("ann", 80)));
 
       try (var first = TypedNode.start(Bank.class, options(1, founders, data))) {
         long balance = first.query(bank -> bank.balance("ann"));
-        System.out.println("node 1 has restarted and reads " + balance);
+        IO.println("node 1 has restarted and reads " + balance);
       }
     }
   }
@@ -58,6 +56,6 @@ public final class ReplicatedBank {
             throw new AssertionError("the account is overdrawn");
           }
         });
-    System.out.println("the bank survived simulated crashes and network partitions");
+    IO.println("the bank survived simulated crashes and network partitions");
   }
 }

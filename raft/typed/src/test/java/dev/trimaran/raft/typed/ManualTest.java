@@ -12,12 +12,12 @@ import org.junit.jupiter.api.Test;
 class ManualTest {
 
   /** Only compiled, because its port is fixed. {@link TypedNodeTest} runs the same calls. */
-  public static void main(String[] args) throws IOException {
+  static void main() throws IOException {
     var founders = List.of("127.0.0.1:7101");
     try (var node = TypedNode.start(Bank.class, NodeOptions.of(1, founders, Path.of("bank-1")))) {
       Bank.Result result = node.execute(new Bank.Deposit("ann", 100));
       long balance = node.query(bank -> bank.balance("ann"));
-      System.out.println(result + ", " + balance);
+      IO.println(result + ", " + balance);
     }
   }
 
