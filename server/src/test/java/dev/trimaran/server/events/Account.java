@@ -52,7 +52,8 @@ record Account(boolean open, long balance) {
     return List.of(
         switch (command) {
           case Open(long cents) -> new Opened(cents);
-          case Transfer(String id, String from, String to, long cents) -> new Sent(id, from, to, cents);
+          case Transfer(String id, String from, String to, long cents) ->
+              new Sent(id, from, to, cents);
           case Receive(String id, _, long cents) -> new Credited(id, cents);
           case Refund(String id, long cents) -> new Credited(id, cents);
         });
