@@ -3,6 +3,7 @@ package dev.trimaran.cache.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.base.codec.Address;
 import dev.trimaran.base.codec.Digests;
 import dev.trimaran.cache.cluster.table.NodeEntry;
 import dev.trimaran.cache.cluster.table.NodeFacts;
@@ -65,11 +66,9 @@ record ClusterTopology(List<SlotRange> ranges, List<RedisShard> redisShards) {
 
     static Endpoint of(NodeEntry node) {
       NodeFacts facts = node.facts();
-      String address = facts.cluster();
-      String host =
-          address.substring(0, address.lastIndexOf(':')).replace("[", "").replace("]", "");
+      Address address = Address.parse(facts.cluster());
       return new Endpoint(
-          idOf(facts), host, Integer.parseInt(portOf(address)), portOf(facts.bus()), node.run());
+          idOf(facts), address.host(), address.port(), portOf(facts.bus()), node.run());
     }
 
     static String idOf(NodeFacts node) {

@@ -70,7 +70,9 @@ public class Encoder {
 
   /** Writes an unsigned integer as a {@linkplain Varints varint}. */
   public Encoder varint(long value) {
-    reserve(Varints.size(value));
+    if (bytes.length - size < Varints.MAX_BYTES) {
+      reserve(Varints.size(value));
+    }
     size = Varints.write(bytes, size, value);
     return this;
   }

@@ -8,50 +8,26 @@ import java.nio.ByteBuffer;
  */
 public final class Varints {
 
+  /** The size of the largest value. */
+  public static final int MAX_BYTES = 10;
+
   private Varints() {}
 
   /** Returns the number of bytes that {@link #write} needs for a value. */
   public static int size(long value) {
-    // The branches are quicker than the formula for the lengths of keys and values.
-    if (value >>> 7 == 0) {
-      return 1;
-    }
-    return value >>> 14 == 0 ? 2 : (Long.SIZE + 6 - Long.numberOfLeadingZeros(value)) / 7;
+    return (Long.SIZE + 6 - Long.numberOfLeadingZeros(value | 1)) / 7;
   }
 
   /** Writes a value at an offset, and returns the offset after it. */
   public static int write(byte[] array, int offset, long value) {
     int at = offset;
     long rest = value;
-    while (rest >>> 7 != 0) {
+    while ((rest & ~0x7fL) != 0) {
       array[at++] = (byte) (rest | 0x80);
       rest >>>= 7;
     }
     array[at] = (byte) rest;
     return at + 1;
-  }
-
-  /**
-   * Reads a value that {@link #write} has written, and that therefore takes {@link #size} bytes.
-   */
-  public static long read(byte[] array, int offset) {
-    long value = array[offset];
-    if (value >= 0) {
-      return value;
-    }
-    value &= 0x7f;
-    for (int at = offset + 1, shift = 7; ; at++, shift += 7) {
-      byte next = array[at];
-      value |= (next & 0x7fL) << shift;
-      if (next >= 0) {
-        return value;
-      }
-    }
-  }
-
-  /** Like {@link #read(byte[], int)}, for a value that was written from a non-negative int. */
-  public static int readInt(byte[] array, int offset) {
-    return (int) read(array, offset);
   }
 
   /** Consumes a value from an untrusted source. The value may have more bytes than it needs. */
@@ -68,5 +44,42 @@ public final class Varints {
       }
     }
     throw new DecodeException("the frame is too short to contain a varint", in.position());
+  }
+
+  /** Like {@link #size}, for a non-negative int. Its branches suit scans over short lengths. */
+  public static int intSize(int value) {
+    return value < 1 << 7 ? 1 : value < 1 << 14 ? 2 : value < 1 << 21 ? 3 : value < 1 << 28 ? 4 : 5;
+  }
+
+  /**
+   * Reads a non-negative int that {@link #write} has written, and that takes {@link #intSize}
+   * bytes.
+   */
+  public static int readInt(byte[] array, int offset) {
+    int first = array[offset];
+    if (first >= 0) {
+      return first;
+    }
+    int value = first & 0x7f;
+    int at = offset;
+    for (int shift = 7; ; shift += 7) {
+      int next = array[++at];
+      value |= (next & 0x7f) << shift;
+      if (next >= 0) {
+        return value;
+      }
+    }
+  }
+
+  /** Like {@link #write}, for a non-negative int. */
+  public static int writeInt(byte[] array, int offset, int value) {
+    int at = offset;
+    int rest = value;
+    while ((rest & ~0x7f) != 0) {
+      array[at++] = (byte) (rest | 0x80);
+      rest >>>= 7;
+    }
+    array[at++] = (byte) rest;
+    return at;
   }
 }

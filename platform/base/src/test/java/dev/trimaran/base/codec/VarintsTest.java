@@ -28,9 +28,23 @@ class VarintsTest {
         ByteBuffer buffer = ByteBuffer.wrap(array).position(1);
 
         assertThat(Varints.size(value)).isEqualTo(end - 1);
-        assertThat(Varints.read(array, 1)).isEqualTo(value);
         assertThat(Varints.read(buffer)).isEqualTo(value);
         assertThat(buffer.position()).isEqualTo(end);
+      }
+    }
+  }
+
+  @Test
+  void encodesAnIntLikeALong() {
+    for (int bits = 0; bits < Integer.SIZE - 1; bits++) {
+      for (int value : new int[] {(1 << bits) - 1, 1 << bits}) {
+        byte[] array = new byte[6];
+
+        byte[] expected = new byte[6];
+        assertThat(Varints.writeInt(array, 1, value)).isEqualTo(Varints.write(expected, 1, value));
+        assertThat(array).isEqualTo(expected);
+        assertThat(Varints.intSize(value)).isEqualTo(Varints.size(value));
+        assertThat(Varints.readInt(array, 1)).isEqualTo(value);
       }
     }
   }

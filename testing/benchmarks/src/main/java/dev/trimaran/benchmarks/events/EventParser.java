@@ -2,7 +2,6 @@ package dev.trimaran.benchmarks.events;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimaran.base.codec.Varints;
 import io.netty.buffer.ByteBuf;
 import java.util.Arrays;
 import java.util.UUID;
@@ -156,8 +155,14 @@ final class EventParser {
   }
 
   private long readVarint() {
-    long value = Varints.read(bytes, position);
-    position += Varints.size(value);
+    long value = 0;
+    int shift = 0;
+    byte next;
+    do {
+      next = bytes[position++];
+      value |= (long) (next & 0x7f) << shift;
+      shift += 7;
+    } while (next < 0);
     return value;
   }
 }

@@ -3,7 +3,6 @@ package dev.trimaran.cache.cluster.model;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.base.Checks;
-import dev.trimaran.base.codec.Varints;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.LittleEndian;
 import dev.trimaran.cache.core.store.packed.View;
@@ -50,9 +49,14 @@ public final class WireReader {
   }
 
   public long number() {
-    long value = Varints.read(array, at);
-    skip(Varints.size(value));
-    return value;
+    long value = 0;
+    for (int shift = 0; ; shift += 7) {
+      byte next = array[skip(1)];
+      value |= (next & 0x7FL) << shift;
+      if (next >= 0) {
+        return value;
+      }
+    }
   }
 
   public int small() {

@@ -81,7 +81,7 @@ final class Chunk {
 
   /** Returns the encoded size of an element of the given length. */
   static int size(int length) {
-    return length + 2 * Varints.size(length);
+    return length + 2 * Varints.intSize(length);
   }
 
   boolean hasRoom(int length) {
@@ -191,7 +191,7 @@ final class Chunk {
 
   View view(int at, View into) {
     int length = length(at);
-    return into.of(data, at + Varints.size(length), length);
+    return into.of(data, at + Varints.intSize(length), length);
   }
 
   /** Returns whether the element at {@code at} equals {@code wanted}. */
@@ -200,7 +200,7 @@ final class Chunk {
     if (length != wanted.length()) {
       return false;
     }
-    int from = at + Varints.size(length);
+    int from = at + Varints.intSize(length);
     return Arrays.equals(
         data, from, from + length, wanted.array(), wanted.offset(), wanted.offset() + length);
   }
@@ -211,7 +211,7 @@ final class Chunk {
 
   private void write(int at, View element) {
     int length = element.length();
-    int body = Varints.write(data, at, length);
+    int body = Varints.writeInt(data, at, length);
     System.arraycopy(element.array(), element.offset(), data, body, length);
     for (int from = body - 1, to = body + length; from >= at; from--, to++) {
       data[to] = data[from];

@@ -38,7 +38,7 @@ public final class PackedList {
   /** Points the view at the element at {@code at}. */
   public View view(int at, View into) {
     int length = Varints.readInt(data, at);
-    return into.of(data, at + Varints.size(length), length);
+    return into.of(data, at + Varints.intSize(length), length);
   }
 
   /** Returns the offset of the element after the one at {@code at}. */
@@ -47,7 +47,7 @@ public final class PackedList {
       return at + 1 + data[at];
     }
     int length = Varints.readInt(data, at);
-    return at + Varints.size(length) + length;
+    return at + Varints.intSize(length) + length;
   }
 
   /**
@@ -60,7 +60,7 @@ public final class PackedList {
     int at = 0;
     while (at < end) {
       int found = Varints.readInt(data, at);
-      int body = at + Varints.size(found);
+      int body = at + Varints.intSize(found);
       if (found == length && Bytes.rangeEquals(data, body, length, wanted)) {
         return at;
       }
@@ -84,7 +84,7 @@ public final class PackedList {
   /** Inserts an element before the element at offset {@code at}. */
   public void insert(int at, View element) {
     int length = element.length();
-    int size = Varints.size(length) + length;
+    int size = Varints.intSize(length) + length;
     uniformSize = count == 0 || uniformSize == size ? size : 0;
     int body = openGap(at, size, length);
     System.arraycopy(element.array(), element.offset(), data, body, length);
@@ -120,12 +120,12 @@ public final class PackedList {
   public void replace(int at, View element) {
     int length = element.length();
     int old = next(at) - at;
-    int size = Varints.size(length) + length;
+    int size = Varints.intSize(length) + length;
     uniformSize = uniformSize == size ? size : 0;
     if (size < old) {
       closeGap(at, old - size);
     }
-    int body = size > old ? openGap(at, size - old, length) : Varints.write(data, at, length);
+    int body = size > old ? openGap(at, size - old, length) : Varints.writeInt(data, at, length);
     System.arraycopy(element.array(), element.offset(), data, body, length);
   }
 
@@ -158,7 +158,7 @@ public final class PackedList {
     }
     System.arraycopy(data, at, data, at + extraBytes, end - at);
     end += extraBytes;
-    return Varints.write(data, at, length);
+    return Varints.writeInt(data, at, length);
   }
 
   private void closeGap(int at, int bytes) {

@@ -404,8 +404,8 @@ final class Segment {
     if (head >>> 1 != key.length()) {
       return false;
     }
-    int from = at + Varints.size(head);
-    int body = from + Varints.size(Varints.readInt(data, from));
+    int from = at + Varints.intSize(head);
+    int body = from + Varints.intSize(Varints.readInt(data, from));
     return (head & 1) == 0
         ? Bytes.rangeEquals(data, body, key.length(), key)
         : Bytes.rangeEquals(largeRecord(body), 0, key.length(), key);
@@ -413,8 +413,8 @@ final class Segment {
 
   private View viewKey(int at, View into) {
     int head = Varints.readInt(data, at);
-    int from = at + Varints.size(head);
-    int body = from + Varints.size(Varints.readInt(data, from));
+    int from = at + Varints.intSize(head);
+    int body = from + Varints.intSize(Varints.readInt(data, from));
     return (head & 1) == 0
         ? into.of(data, body, head >>> 1)
         : into.of(largeRecord(body), 0, head >>> 1);
@@ -422,9 +422,9 @@ final class Segment {
 
   private View viewValue(int at, View into) {
     int head = Varints.readInt(data, at);
-    int from = at + Varints.size(head);
+    int from = at + Varints.intSize(head);
     int length = Varints.readInt(data, from);
-    int body = from + Varints.size(length);
+    int body = from + Varints.intSize(length);
     int key = head >>> 1;
     return (head & 1) == 0
         ? into.of(data, body + key, length)
@@ -434,16 +434,16 @@ final class Segment {
   /** Returns the size in {@code data} of the record at {@code at}. */
   private int size(int at) {
     int head = Varints.readInt(data, at);
-    int key = Varints.size(head);
+    int key = Varints.intSize(head);
     int value = Varints.readInt(data, at + key);
-    return key + Varints.size(value) + ((head & 1) == 0 ? (head >>> 1) + value : Integer.BYTES);
+    return key + Varints.intSize(value) + ((head & 1) == 0 ? (head >>> 1) + value : Integer.BYTES);
   }
 
   /** Returns the size in {@code data} of a record with this key and value. */
   private static int size(View key, View value) {
     boolean big = isLarge(key, value);
-    return Varints.size(key.length() * 2 + (big ? 1 : 0))
-        + Varints.size(value.length())
+    return Varints.intSize(key.length() * 2 + (big ? 1 : 0))
+        + Varints.intSize(value.length())
         + (big ? Integer.BYTES : key.length() + value.length());
   }
 
@@ -453,8 +453,8 @@ final class Segment {
 
   private void write(int at, View key, View value) {
     boolean big = isLarge(key, value);
-    int from = Varints.write(data, at, key.length() * 2 + (big ? 1 : 0));
-    int body = Varints.write(data, from, value.length());
+    int from = Varints.writeInt(data, at, key.length() * 2 + (big ? 1 : 0));
+    int body = Varints.writeInt(data, from, value.length());
     if (big) {
       LittleEndian.putInt(data, body, large.add(key, value));
       return;
@@ -479,8 +479,8 @@ final class Segment {
   private void dropLarge(int at) {
     int head = Varints.readInt(data, at);
     if ((head & 1) != 0) {
-      int from = at + Varints.size(head);
-      large.remove(LittleEndian.getInt(data, from + Varints.size(Varints.readInt(data, from))));
+      int from = at + Varints.intSize(head);
+      large.remove(LittleEndian.getInt(data, from + Varints.intSize(Varints.readInt(data, from))));
     }
   }
 
@@ -494,11 +494,11 @@ final class Segment {
     if ((head & 1) == 0) {
       return false;
     }
-    int from = at + Varints.size(head);
+    int from = at + Varints.intSize(head);
     if (Varints.readInt(data, from) != value.length()) {
       return false;
     }
-    byte[] bytes = largeRecord(from + Varints.size(value.length()));
+    byte[] bytes = largeRecord(from + Varints.intSize(value.length()));
     System.arraycopy(value.array(), value.offset(), bytes, key.length(), value.length());
     return true;
   }
