@@ -2,6 +2,7 @@ package dev.trimaran.events.node.cluster;
 
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.codec.DecodeException;
+import dev.trimaran.base.retry.ExponentialBackoff;
 import dev.trimaran.events.node.memory.TableMemory;
 import dev.trimaran.events.node.model.ClusterView;
 import dev.trimaran.raft.core.model.View;
@@ -16,7 +17,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -80,15 +80,14 @@ public final class MemberDiscovery implements ClusterView, AutoCloseable {
 
   private void run() {
     try {
-      long pauseNanos = FIRST_PAUSE.toNanos();
-      while (!raft.stopped().isDone()) {
+      var pauses = new ExponentialBackoff(FIRST_PAUSE, PERIOD);
+      for (long round = 1; !raft.stopped().isDone(); round++) {
         Set<NodeId> nodes = nodes(raft.view());
         addresses.keySet().retainAll(nodes);
         reports.tables().retainMembers(nodes::contains);
         lastResponseNanos.keySet().retainAll(nodes);
         nodes.stream().filter(node -> !node.equals(raft.view().self())).forEach(this::poll);
-        TimeUnit.NANOSECONDS.sleep(pauseNanos);
-        pauseNanos = Math.min(2 * pauseNanos, PERIOD.toNanos());
+        Thread.sleep(pauses.pause(round));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
