@@ -67,6 +67,23 @@ class OlderReleaseIT {
     }
   }
 
+  @Test
+  void aCacheNodeThatIsNoMemberRefusesToServe() throws Exception {
+    Program older = TestProgram.release("0.7.0", "512m").with("--cache-vnodes=256");
+    Program thisBuild = TestProgram.server("512m").with("--cache-vnodes=256");
+    var spec = new ClusterSpec(older, Set.of(Role.CACHE), 1, 256, false, Await.TIMEOUT);
+    try (var cluster = ClusterUnderTest.prepare(spec, directory)) {
+      var node = cluster.layout().server(2);
+      cluster.launch(older, 1);
+      node.start(cluster.layout().cacheNode(2, thisBuild, List.of(1)));
+      assertThat(node.awaitExit(Await.TIMEOUT)).isNotZero();
+      assertThat(node.log()).anyMatch(line -> line.contains("n1 " + ERROR));
+
+      node.start(cluster.layout().cacheNode(2, older, List.of(1)));
+      Await.asserted(() -> assertThat(node.logSinceStart()).anyMatch(line -> line.contains("joined the cluster")));
+    }
+  }
+
   private static void verify(ClusterUnderTest cluster, int node, Feature.Check stored)
       throws Exception {
     MixedReleaseIT.awaitReady(cluster);

@@ -40,7 +40,7 @@ public final class ClusterView {
    * @param keys the number of keys for which the node is the primary
    * @param heldKeys the number of keys that it stores as primary or replica
    * @param maxBytes the usage at which it starts to evict keys, or 0 if it has not reported that
-   * @param measuresShards whether it answers a query for the sizes of its shards, as 0.7.0 does not
+   * @param measuresShards whether it answers a query for the sizes of its shards. Every release since 0.8.0 does.
    */
   record NodeMetrics(long keys, long heldKeys, long bytes, long maxBytes, boolean measuresShards) {}
 
@@ -107,6 +107,12 @@ public final class ClusterView {
             in.hasMore() ? in.number() : 0,
             in.hasMore() && in.flag())
         : new NodeMetrics(0, 0, 0, 0, false);
+  }
+
+  /** Returns whether a node's gossip lacks the field that release 0.8.0 added. */
+  boolean runsOlderRelease(Peer peer, Gossip gossip) {
+    NodeEntry entry = table().running(peer.member());
+    return entry != null && gossip.facts(peer.run()).length > 0 && !metrics(entry).measuresShards();
   }
 
   /** Returns the number of in-sync replica sets that contain a node. */

@@ -1,5 +1,8 @@
 package dev.trimaran.cache.cluster;
 
+import java.util.Set;
+import java.util.HashSet;
+
 import static java.util.Objects.requireNonNull;
 
 import dev.trimaran.base.Checks;
@@ -37,6 +40,9 @@ final class NodeLifecycle {
   /** How many failure timeouts a stopping node waits to hand over its shards. */
   private static final int HANDOVER_TIMEOUTS = 20;
 
+  /** How long after its join a node stops if it finds an older release. Gossip takes seconds. */
+  private static final long RELEASE_CHECK_MS = 30_000;
+
   private enum State {
     JOINING,
     JOINED,
@@ -62,6 +68,10 @@ final class NodeLifecycle {
   private OptionalLong stoppingSinceMs = OptionalLong.empty();
   private long actedMs = Long.MIN_VALUE / 2;
   private int nextVoter;
+  private long joinedMs;
+
+  /** The incarnations of older releases that this node has logged. */
+  private final Set<Integer> olderRuns = new HashSet<>();
 
   /** The stored replication factor with which the settings were last compared. */
   private int comparedFactor;
@@ -131,6 +141,21 @@ final class NodeLifecycle {
     return peers.self();
   }
 
+  /**
+   * Handles a message from a node of a release before 0.8.0. The node that came later refuses
+   * itself, so the old cluster keeps serving, and a forgotten node cannot stop an upgraded cluster.
+   */
+  void olderReleaseRunning(Peer peer) {
+    String error = "the cache node " + peer.facts().name() + " runs a release before 0.8.0, which cannot share a cluster with this release."
+        + " Stop all nodes before you start any of them with this release, or upgrade them to"
+        + " 0.8.0 first; see docs/operations/upgrading.md";
+    if (peer.run() < peers.self().run() && peers.now() - joinedMs < RELEASE_CHECK_MS) {
+      reject(error);
+    } else if (olderRuns.add(peer.run())) {
+      effects.warn(error);
+    }
+  }
+
   private void reject(String reason) {
     end(new Effect.Refused(reason));
   }
@@ -183,6 +208,7 @@ final class NodeLifecycle {
     data.step(loaded);
     if (state == State.JOINING && peers.hasJoined()) {
       state = State.JOINED;
+joinedMs = peers.now();
     }
     if (state != State.ADMITTED) {
       rejectIfIncompatible();
