@@ -6,6 +6,7 @@ import dev.trimaran.events.node.access.Access;
 import dev.trimaran.events.node.api.ApiConfig;
 import dev.trimaran.events.node.api.BackupService;
 import dev.trimaran.events.node.api.EventServices;
+import dev.trimaran.events.node.api.KurrentApi;
 import dev.trimaran.events.node.api.PackMark;
 import dev.trimaran.events.node.budget.CallMemory;
 import dev.trimaran.events.node.cluster.MemberDiscovery;
@@ -187,7 +188,8 @@ public final class EventServer implements AutoCloseable {
               portOptions(host, config),
               host.instrument(
                   access.guard(
-                      services.definitions(others(host, services, access), this::statistics))),
+                      new KurrentApi(services)
+                          .definitions(others(host, services, access), this::statistics))),
               routes(others, access, EndpointsRoute.of(config, ServerConfig.Role.EVENTS)));
     } catch (IOException e) {
       closeStore();
@@ -358,7 +360,7 @@ public final class EventServer implements AutoCloseable {
   private List<BindableService> others(RaftHost host, EventServices services, Access access) {
     List<BindableService> others =
         new ArrayList<>(access.services(node.raft(), members, groups, node.scavenging()));
-    others.add(services.persistentSubscriptions(groups));
+    others.add(new KurrentApi(services).persistentSubscriptions(groups));
     others.add(new EventLogService(logContext(services), reports));
     others.add(new SubjectsService(vault));
     others.add(host.memberService().on(MemberAccess.Port.EVENTS));

@@ -188,7 +188,8 @@ public final class HostedGroups {
       outcome.get(QUIET_WAIT_SECONDS, TimeUnit.SECONDS);
     } catch (TimeoutException e) {
       String reason =
-          ("the Raft group '%s' is new to this node, and cannot start until a majority of the members" + " can be reached")
+          ("the Raft group '%s' is new to this node, and cannot start until a majority of the members"
+                  + " can be reached")
               .formatted(NAMES.get(group));
       LOG.warn(reason);
       StartupProbes.reportWait(reason);

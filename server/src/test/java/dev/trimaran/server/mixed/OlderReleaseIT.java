@@ -80,7 +80,8 @@ class OlderReleaseIT {
       assertThat(node.log()).anyMatch(line -> line.contains("n1 " + ERROR));
 
       node.start(cluster.layout().cacheNode(2, older, List.of(1)));
-      Await.asserted(() -> assertThat(node.logSinceStart()).anyMatch(line -> line.contains("joined the cluster")));
+      Await.asserted(() ->
+          assertThat(node.logSinceStart()).anyMatch(line -> line.contains("joined the cluster")));
     }
   }
 

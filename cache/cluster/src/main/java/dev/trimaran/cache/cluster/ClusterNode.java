@@ -301,7 +301,9 @@ public final class ClusterNode {
   private void receivedGossip(Peer from, byte[] payload) {
     try {
       requireNonNull(gossip).received(from.run(), payload, peers.now());
-if (view.runsOlderRelease(from, gossip)) { lifecycle.olderReleaseRunning(from); }
+      if (view.runsOlderRelease(from, gossip)) {
+        lifecycle.olderReleaseRunning(from);
+      }
       if (!gossip.isSettled()) {
         peers.markBusy();
       }

@@ -40,7 +40,8 @@ public final class ClusterView {
    * @param keys the number of keys for which the node is the primary
    * @param heldKeys the number of keys that it stores as primary or replica
    * @param maxBytes the usage at which it starts to evict keys, or 0 if it has not reported that
-   * @param measuresShards whether it answers a query for the sizes of its shards. Every release since 0.8.0 does.
+   * @param measuresShards whether it answers a query for the sizes of its shards. Every release
+   *     since 0.8.0 does.
    */
   record NodeMetrics(long keys, long heldKeys, long bytes, long maxBytes, boolean measuresShards) {}
 

@@ -1,8 +1,5 @@
 package dev.trimaran.cache.cluster;
 
-import java.util.Set;
-import java.util.HashSet;
-
 import static java.util.Objects.requireNonNull;
 
 import dev.trimaran.base.Checks;
@@ -18,8 +15,10 @@ import dev.trimaran.cache.cluster.table.NodeFacts;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
 import dev.trimaran.cache.cluster.table.TableCodec;
 import dev.trimaran.cache.cluster.table.TableCommand;
+import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * Takes a node into its cluster and out of it again.
@@ -146,9 +145,12 @@ final class NodeLifecycle {
    * itself, so the old cluster keeps serving, and a forgotten node cannot stop an upgraded cluster.
    */
   void olderReleaseRunning(Peer peer) {
-    String error = "the cache node " + peer.facts().name() + " runs a release before 0.8.0, which cannot share a cluster with this release."
-        + " Stop all nodes before you start any of them with this release, or upgrade them to"
-        + " 0.8.0 first; see docs/operations/upgrading.md";
+    String error =
+        "the cache node "
+            + peer.facts().name()
+            + " runs a release before 0.8.0, which cannot share a cluster with this release."
+            + " Stop all nodes before you start any of them with this release, or upgrade them to"
+            + " 0.8.0 first; see docs/operations/upgrading.md";
     if (peer.run() < peers.self().run() && peers.now() - joinedMs < RELEASE_CHECK_MS) {
       reject(error);
     } else if (olderRuns.add(peer.run())) {
@@ -208,7 +210,7 @@ final class NodeLifecycle {
     data.step(loaded);
     if (state == State.JOINING && peers.hasJoined()) {
       state = State.JOINED;
-joinedMs = peers.now();
+      joinedMs = peers.now();
     }
     if (state != State.ADMITTED) {
       rejectIfIncompatible();

@@ -26,7 +26,10 @@ final class OlderNodeTest {
     cluster.start("n4", 0);
     cluster.await("n4 serves", () -> cluster.cache("n4").isServing());
     scenario.run(1000);
-    cluster.running.keySet().forEach(name -> cluster.afterRefusal.put(name, () -> refused.add(name)));
+    cluster
+        .running
+        .keySet()
+        .forEach(name -> cluster.afterRefusal.put(name, () -> refused.add(name)));
   }
 
   private void send(String from, String to, byte[] gossip) {
@@ -54,6 +57,7 @@ final class OlderNodeTest {
 
     assertThat(refused).isEmpty();
     assertThat(cluster.warnings())
-.anyMatch(line -> line.contains("node n4 runs")).anyMatch(line -> line.contains("node n2 runs"));
+        .anyMatch(line -> line.contains("node n4 runs"))
+        .anyMatch(line -> line.contains("node n2 runs"));
   }
 }

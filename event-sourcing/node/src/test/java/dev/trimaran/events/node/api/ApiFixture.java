@@ -138,7 +138,7 @@ final class ApiFixture implements AutoCloseable {
             node.tables(),
             member -> Optional.empty());
     List<BindableService> others = new ArrayList<>(operators());
-    others.add(services.persistentSubscriptions(persistent));
+    others.add(new KurrentApi(services).persistentSubscriptions(persistent));
     others.add(backup());
     server =
         NettyServerBuilder.forAddress(listen)
@@ -147,7 +147,7 @@ final class ApiFixture implements AutoCloseable {
             .permitKeepAliveTime(5, TimeUnit.SECONDS)
             .permitKeepAliveWithoutCalls(true)
             .intercept(new ReadRightInterceptor())
-            .addServices(services.definitions(others))
+            .addServices(new KurrentApi(services).definitions(others))
             .build()
             .start();
     channel = NettyChannelBuilder.forAddress("127.0.0.1", port()).usePlaintext().build();

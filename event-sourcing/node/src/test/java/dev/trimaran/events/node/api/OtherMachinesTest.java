@@ -83,7 +83,7 @@ final class OtherMachinesTest {
         NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
             .executor(Executors.newVirtualThreadPerTaskExecutor())
             .addServices(
-                access.guard(services.definitions(List.of())).stream()
+                access.guard(new KurrentApi(services).definitions(List.of())).stream()
                     .map(service -> ServerInterceptors.intercept(service, new AddressInterceptor()))
                     .toList())
             .build()
