@@ -12,9 +12,9 @@ open module dev.trimaran.raft.node {
   exports dev.trimaran.raft.node.healing;
   exports dev.trimaran.raft.node.kept;
   exports dev.trimaran.raft.node.logging;
-  exports dev.trimaran.raft.node.member;
-  exports dev.trimaran.raft.node.member.list;
-  exports dev.trimaran.raft.node.membership;
+  exports dev.trimaran.raft.node.storageid;
+  exports dev.trimaran.raft.node.membership.rules;
+  exports dev.trimaran.raft.node.membership.runtime;
   exports dev.trimaran.raft.node.model;
   exports dev.trimaran.raft.node.recovery;
   exports dev.trimaran.raft.node.requests;

@@ -14,7 +14,7 @@ import dev.trimaran.raft.client.etcd.AlarmRequest;
 import dev.trimaran.raft.client.etcd.AlarmRequest.AlarmAction;
 import dev.trimaran.raft.client.etcd.AlarmType;
 import dev.trimaran.raft.client.etcd.Member;
-import dev.trimaran.raft.kv.api.HistoryRetention;
+import dev.trimaran.raft.kv.api.config.HistoryRetention;
 import dev.trimaran.raft.kv.machine.KvCommand;
 import dev.trimaran.raft.kv.machine.KvReader;
 import dev.trimaran.raft.node.Membership;

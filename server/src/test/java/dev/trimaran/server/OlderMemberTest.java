@@ -12,7 +12,7 @@ import dev.trimaran.raft.node.Membership;
 import dev.trimaran.raft.node.MembershipConfig;
 import dev.trimaran.raft.node.RaftGroups;
 import dev.trimaran.raft.node.RaftNodeConfig;
-import dev.trimaran.raft.node.member.list.NodeReport;
+import dev.trimaran.raft.node.membership.rules.NodeReport;
 import dev.trimaran.raft.node.model.MemberList;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.identity.NodeIdentity;

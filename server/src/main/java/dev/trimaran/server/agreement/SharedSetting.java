@@ -1,6 +1,6 @@
 package dev.trimaran.server.agreement;
 
-import dev.trimaran.raft.kv.api.HistoryRetention;
+import dev.trimaran.raft.kv.api.config.HistoryRetention;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.config.ServerConfig.Role;
 import dev.trimaran.server.config.Setting;

@@ -1,7 +1,7 @@
 package dev.trimaran.server.config;
 
 import dev.trimaran.base.file.HomePaths;
-import dev.trimaran.raft.kv.api.HistoryRetention;
+import dev.trimaran.raft.kv.api.config.HistoryRetention;
 import dev.trimaran.raft.node.model.ScrubPolicy;
 import dev.trimaran.server.config.HostPort.Scheme;
 import dev.trimaran.server.config.ServerConfig.Role;

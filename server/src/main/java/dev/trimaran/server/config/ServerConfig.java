@@ -5,7 +5,7 @@ import dev.trimaran.cache.cluster.NodeSettings;
 import dev.trimaran.cache.node.model.CacheConfig;
 import dev.trimaran.events.core.model.EventLimits;
 import dev.trimaran.events.node.vault.MasterKeys;
-import dev.trimaran.raft.kv.api.HistoryRetention;
+import dev.trimaran.raft.kv.api.config.HistoryRetention;
 import dev.trimaran.raft.node.model.ScrubPolicy;
 import java.nio.file.Path;
 import java.time.Duration;

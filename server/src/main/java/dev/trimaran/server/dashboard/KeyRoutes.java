@@ -1,6 +1,6 @@
 package dev.trimaran.server.dashboard;
 
-import dev.trimaran.raft.kv.api.AuthLayer;
+import dev.trimaran.raft.kv.api.auth.AuthLayer;
 import dev.trimaran.raft.kv.model.KvError;
 import dev.trimaran.server.http.HttpPostHandler;
 import dev.trimaran.server.http.HttpReply;

@@ -1,7 +1,7 @@
 package dev.trimaran.server.events;
 
 import dev.trimaran.events.node.EventNode;
-import dev.trimaran.events.node.api.ApiConfig;
+import dev.trimaran.events.node.api.call.ApiConfig;
 import dev.trimaran.events.node.group.PersistentGroups;
 import dev.trimaran.events.node.model.ClusterView;
 import dev.trimaran.raft.core.model.Role;

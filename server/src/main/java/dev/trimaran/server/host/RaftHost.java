@@ -13,7 +13,7 @@ import dev.trimaran.io.RealWorldConfig;
 import dev.trimaran.raft.core.engine.RaftCore;
 import dev.trimaran.raft.core.model.Consensus;
 import dev.trimaran.raft.core.model.RaftLimits;
-import dev.trimaran.raft.kv.api.PeerUrls;
+import dev.trimaran.raft.kv.api.members.PeerUrls;
 import dev.trimaran.raft.node.ConsensusFactory;
 import dev.trimaran.raft.node.Membership;
 import dev.trimaran.raft.node.RaftGroups;

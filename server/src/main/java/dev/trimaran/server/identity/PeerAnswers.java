@@ -2,7 +2,7 @@ package dev.trimaran.server.identity;
 
 import dev.trimaran.base.tls.Tls;
 import dev.trimaran.io.net.Inquiry;
-import dev.trimaran.raft.node.membership.ReleaseCheck;
+import dev.trimaran.raft.node.membership.runtime.ReleaseCheck;
 import dev.trimaran.server.config.HostPort;
 import dev.trimaran.server.tls.ServerTls;
 import java.io.EOFException;

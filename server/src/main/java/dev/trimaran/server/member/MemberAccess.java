@@ -4,7 +4,7 @@ import dev.trimaran.base.tls.Tls;
 import dev.trimaran.cache.core.commands.acl.Users;
 import dev.trimaran.raft.client.etcd.ClusterGrpc;
 import dev.trimaran.raft.client.members.MembersGrpc;
-import dev.trimaran.raft.kv.api.AuthLayer;
+import dev.trimaran.raft.kv.api.auth.AuthLayer;
 import dev.trimaran.server.config.SecurityConfig;
 import dev.trimaran.server.config.ServerConfig;
 import dev.trimaran.server.config.ServerConfig.Role;

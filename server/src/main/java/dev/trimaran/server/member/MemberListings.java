@@ -4,7 +4,7 @@ import dev.trimaran.base.NodeId;
 import dev.trimaran.raft.client.members.MemberChange;
 import dev.trimaran.raft.client.members.MemberListing;
 import dev.trimaran.raft.client.members.MemberState;
-import dev.trimaran.raft.kv.api.PeerUrls;
+import dev.trimaran.raft.kv.api.members.PeerUrls;
 import dev.trimaran.raft.node.Membership;
 import dev.trimaran.raft.node.model.ClusterMember;
 import dev.trimaran.raft.node.model.ClusterMember.State;

@@ -2,7 +2,7 @@ package dev.trimaran.server.plain;
 
 import com.google.protobuf.MessageLite;
 import dev.trimaran.base.hosting.DirectPort;
-import dev.trimaran.events.node.api.Replies;
+import dev.trimaran.events.node.api.reply.Replies;
 import dev.trimaran.raft.client.etcd.WatchGrpc;
 import io.grpc.Attributes;
 import io.grpc.MethodDescriptor;

@@ -3,7 +3,7 @@ package dev.trimaran.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.raft.kv.api.HistoryRetention;
+import dev.trimaran.raft.kv.api.config.HistoryRetention;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

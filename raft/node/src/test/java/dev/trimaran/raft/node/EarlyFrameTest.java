@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Network;
 import dev.trimaran.base.port.World;
-import dev.trimaran.raft.node.member.MemberState;
+import dev.trimaran.raft.node.storageid.MemberState;
 import dev.trimaran.raft.node.wire.Frame;
 import dev.trimaran.raft.node.wire.FrameCodec;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.trimaran.raft.typed;
 
 import dev.trimaran.base.NodeId;
 import dev.trimaran.io.net.Inquiry;
-import dev.trimaran.raft.node.member.list.ListChanges;
+import dev.trimaran.raft.node.membership.rules.ListChanges;
 import dev.trimaran.raft.node.model.ClusterMember;
 import dev.trimaran.raft.node.model.MemberList;
 import java.io.IOException;

@@ -12,7 +12,7 @@ import dev.trimaran.pki.CertificateRequest;
 import dev.trimaran.raft.node.Membership;
 import dev.trimaran.raft.node.RaftException;
 import dev.trimaran.raft.node.RaftGroups;
-import dev.trimaran.raft.node.member.list.NodeReport;
+import dev.trimaran.raft.node.membership.rules.NodeReport;
 import dev.trimaran.raft.node.model.MemberList;
 import dev.trimaran.raft.node.model.NewMember;
 import dev.trimaran.raft.typed.Bank.Accepted;

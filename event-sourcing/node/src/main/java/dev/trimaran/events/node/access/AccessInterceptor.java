@@ -2,10 +2,10 @@ package dev.trimaran.events.node.access;
 
 import com.google.protobuf.MessageLite;
 import dev.trimaran.events.client.streams.ReadReq;
-import dev.trimaran.events.node.api.Failures;
-import dev.trimaran.events.node.api.ReadPermission;
-import dev.trimaran.events.node.api.Replies;
-import dev.trimaran.events.node.api.WritePermission;
+import dev.trimaran.events.node.api.call.ReadPermission;
+import dev.trimaran.events.node.api.call.WritePermission;
+import dev.trimaran.events.node.api.protocol.Failures;
+import dev.trimaran.events.node.api.reply.Replies;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.ForwardingServerCallListener;

@@ -1,6 +1,6 @@
 package dev.trimaran.events.node.access;
 
-import dev.trimaran.events.node.api.Failures;
+import dev.trimaran.events.node.api.protocol.Failures;
 import dev.trimaran.events.node.model.ReadBarrier;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;

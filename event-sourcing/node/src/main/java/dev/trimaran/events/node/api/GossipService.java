@@ -5,6 +5,8 @@ import dev.trimaran.events.client.gossip.EndPoint;
 import dev.trimaran.events.client.gossip.GossipGrpc;
 import dev.trimaran.events.client.gossip.MemberInfo;
 import dev.trimaran.events.client.shared.Empty;
+import dev.trimaran.events.node.api.call.EventServices;
+import dev.trimaran.events.node.api.protocol.Ids;
 import dev.trimaran.events.node.model.ClusterView;
 import dev.trimaran.events.node.model.Ticks;
 import io.grpc.stub.StreamObserver;

@@ -1,5 +1,10 @@
 package dev.trimaran.events.node.api;
 
+import dev.trimaran.events.node.api.call.CallHeaders;
+import dev.trimaran.events.node.api.call.EventServices;
+import dev.trimaran.events.node.api.group.GroupsService;
+import dev.trimaran.events.node.api.read.ProjectionsService;
+import dev.trimaran.events.node.api.records.RecordsService;
 import dev.trimaran.events.node.group.PersistentGroups;
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptors;

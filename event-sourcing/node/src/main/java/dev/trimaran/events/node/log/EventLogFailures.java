@@ -1,6 +1,6 @@
 package dev.trimaran.events.node.log;
 
-import dev.trimaran.events.node.api.Failures;
+import dev.trimaran.events.node.api.protocol.Failures;
 import dev.trimaran.raft.node.RaftException;
 import io.grpc.Metadata;
 import io.grpc.Status;

@@ -16,7 +16,7 @@ import dev.trimaran.events.client.log.SeenEvent;
 import dev.trimaran.events.client.log.TruncateStreamRequest;
 import dev.trimaran.events.client.log.TruncateStreamResponse;
 import dev.trimaran.events.core.model.EventCommand;
-import dev.trimaran.events.node.api.Replies;
+import dev.trimaran.events.node.api.reply.Replies;
 import dev.trimaran.events.node.budget.Claim;
 import dev.trimaran.events.node.budget.PendingAppend;
 import dev.trimaran.events.node.model.EventReader;

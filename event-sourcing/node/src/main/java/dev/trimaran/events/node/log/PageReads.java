@@ -9,7 +9,7 @@ import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.EventQuery;
 import dev.trimaran.events.core.model.RecordedEvent;
 import dev.trimaran.events.core.model.StreamState;
-import dev.trimaran.events.node.api.ReadPermission;
+import dev.trimaran.events.node.api.call.ReadPermission;
 import dev.trimaran.events.node.budget.Claim;
 import dev.trimaran.events.node.model.EventReader;
 import dev.trimaran.events.node.model.QueryReader;

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the responses to a call, in order. */
-final class Answers<T> implements StreamObserver<T> {
+public final class Answers<T> implements StreamObserver<T> {
 
   private sealed interface Answer<T> {
     record Message<T>(T message) implements Answer<T> {}
@@ -42,7 +42,7 @@ final class Answers<T> implements StreamObserver<T> {
         "a response arrives", () -> Optional.ofNullable(answers.poll(1, TimeUnit.SECONDS)));
   }
 
-  T next() {
+  public T next() {
     return switch (take()) {
       case Answer.Message<T>(T message) -> message;
       case Answer.End<T>(Throwable failure) -> throw new AssertionError("it ended", failure);
@@ -50,26 +50,26 @@ final class Answers<T> implements StreamObserver<T> {
   }
 
   /** Expects the call to complete successfully. */
-  void end() {
+  public void end() {
     if (!(take() instanceof Answer.End<T>(Throwable failure)) || failure != null) {
       throw new AssertionError("it did not end well");
     }
   }
 
   /** Expects the call to fail. */
-  StatusRuntimeException failure() {
+  public StatusRuntimeException failure() {
     if (take() instanceof Answer.End<T>(StatusRuntimeException failure)) {
       return failure;
     }
     throw new AssertionError("it did not fail");
   }
 
-  Status.Code failureCode() {
+  public Status.Code failureCode() {
     return failure().getStatus().getCode();
   }
 
   /** Returns the value of a failure's trailer. */
-  static @Nullable String trailer(StatusRuntimeException failure, String name) {
+  public static @Nullable String trailer(StatusRuntimeException failure, String name) {
     Metadata trailers = failure.getTrailers();
     return trailers == null
         ? null

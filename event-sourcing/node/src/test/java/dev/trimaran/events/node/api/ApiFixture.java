@@ -11,6 +11,10 @@ import dev.trimaran.events.node.EventNode;
 import dev.trimaran.events.node.EventNodeConfig;
 import dev.trimaran.events.node.NodeOnFiles;
 import dev.trimaran.events.node.access.Access;
+import dev.trimaran.events.node.api.backup.BackupService;
+import dev.trimaran.events.node.api.call.ApiConfig;
+import dev.trimaran.events.node.api.call.EventServices;
+import dev.trimaran.events.node.api.call.ReadPermission;
 import dev.trimaran.events.node.budget.CallMemory;
 import dev.trimaran.events.node.cluster.MemberDiscovery;
 import dev.trimaran.events.node.cluster.NodeAddress;
@@ -66,9 +70,10 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** One node on real files, which serves the client and operator APIs on a loopback port. */
-final class ApiFixture implements AutoCloseable {
+public final class ApiFixture implements AutoCloseable {
 
-  static final EventLimits LIMITS = new EventLimits(1 << 20, 4 << 20, 10_000, 64 << 10, 8, 100_000);
+  public static final EventLimits LIMITS =
+      new EventLimits(1 << 20, 4 << 20, 10_000, 64 << 10, 8, 100_000);
 
   private static final NodeId NODE = new NodeId(1);
   private static final NodeId OTHER = new NodeId(2);
@@ -79,11 +84,11 @@ final class ApiFixture implements AutoCloseable {
   private final PersistentGroups persistent;
   private final MemberDiscovery members;
   private final Server server;
-  final ManagedChannel channel;
+  public final ManagedChannel channel;
   final CallMemory memory;
 
   /** Whether this node reports itself or another node as the leader. */
-  volatile boolean leads = true;
+  public volatile boolean leads = true;
 
   /** The streams that callers may read. */
   volatile ReadPermission readRight = stream -> true;
@@ -102,7 +107,7 @@ final class ApiFixture implements AutoCloseable {
 
   private volatile UnaryOperator<EventWriter> writing = writer -> writer;
 
-  ApiFixture(Path directory) throws IOException {
+  public ApiFixture(Path directory) throws IOException {
     this(directory, ScavengeConfig.DEFAULT);
   }
 
@@ -171,7 +176,7 @@ final class ApiFixture implements AutoCloseable {
     return new EventNodeConfig(raft, limits, () -> new SipHash(1, 2), index);
   }
 
-  EventServices services() {
+  public EventServices services() {
     EventWriter writer = command -> writing.apply(node.writer()).write(command);
     var undeleting =
         new UndeletingWriter(
@@ -285,16 +290,16 @@ final class ApiFixture implements AutoCloseable {
   /**
    * Returns the other member's port. This server listens on it, because clients follow redirects.
    */
-  int otherPort() {
+  public int otherPort() {
     return ((InetSocketAddress) server.getListenSockets().getLast()).getPort();
   }
 
-  EventNode node() {
+  public EventNode node() {
     return node;
   }
 
   /** Intercepts subsequent writes. */
-  void writing(UnaryOperator<EventWriter> way) {
+  public void writing(UnaryOperator<EventWriter> way) {
     writing = way;
   }
 

@@ -9,6 +9,7 @@ import dev.trimaran.events.client.shared.Empty;
 import dev.trimaran.events.client.streams.DeleteReq;
 import dev.trimaran.events.client.streams.StreamsGrpc;
 import dev.trimaran.events.node.access.Access;
+import dev.trimaran.events.node.api.call.EventServices;
 import io.grpc.Attributes;
 import io.grpc.ForwardingServerCall;
 import io.grpc.Grpc;

@@ -22,6 +22,8 @@ import dev.trimaran.events.client.log.TruncateStreamRequest;
 import dev.trimaran.events.client.log.TruncateStreamResponse;
 import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.node.NodeOnFiles;
+import dev.trimaran.events.node.api.call.EventServices;
+import dev.trimaran.events.node.api.protocol.Failures;
 import dev.trimaran.events.node.budget.CallMemory;
 import dev.trimaran.events.node.log.EventLogContext;
 import dev.trimaran.events.node.log.EventLogService;

@@ -3,8 +3,8 @@ package dev.trimaran.events.node.vault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.events.client.subjects.SubjectKey;
-import dev.trimaran.events.node.api.FlowControlledSender;
 import dev.trimaran.events.node.api.SilentObserver;
+import dev.trimaran.events.node.api.reply.FlowControlledSender;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

@@ -5,6 +5,10 @@ import dev.trimaran.base.memory.MemoryPlan;
 import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.base.port.Clock;
 import dev.trimaran.base.random.SeededRandomness;
+import dev.trimaran.raft.kv.api.config.ApiLimits;
+import dev.trimaran.raft.kv.api.config.AuthConfig;
+import dev.trimaran.raft.kv.api.config.HistoryRetention;
+import dev.trimaran.raft.kv.api.config.KvApiConfig;
 import dev.trimaran.raft.kv.machine.KvLimits;
 import dev.trimaran.raft.kv.machine.KvMachine;
 import io.grpc.ManagedChannel;
@@ -27,32 +31,32 @@ import org.assertj.core.api.Assertions;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
 /** Serves the API of a {@link LocalNode} on a loopback port. The test advances the clock. */
-final class ApiFixture implements AutoCloseable {
+public final class ApiFixture implements AutoCloseable {
 
   /** The interval of watch progress notifications. It elapses only if a test advances the clock. */
-  static final Duration NOTICES = Duration.ofMinutes(10);
+  public static final Duration NOTICES = Duration.ofMinutes(10);
 
   private final AtomicLong offset = new AtomicLong();
   private volatile LongSupplier nanos = System::nanoTime;
-  final KvMachine machine;
-  final LocalNode node;
-  final LocalMembership membership = new LocalMembership();
-  final MutableHandlerRegistry laterServices = new MutableHandlerRegistry();
-  final KvApi api;
-  final ManagedChannel channel;
+  public final KvMachine machine;
+  public final LocalNode node;
+  public final LocalMembership membership = new LocalMembership();
+  public final MutableHandlerRegistry laterServices = new MutableHandlerRegistry();
+  public final KvApi api;
+  public final ManagedChannel channel;
   private final Server server;
 
-  ApiFixture(KvLimits limits) throws IOException {
+  public ApiFixture(KvLimits limits) throws IOException {
     this(limits, Optional.empty(), new HistoryRetention.All());
   }
 
-  ApiFixture(KvLimits limits, Optional<String> rootPassword, HistoryRetention retention)
+  public ApiFixture(KvLimits limits, Optional<String> rootPassword, HistoryRetention retention)
       throws IOException {
     this(limits, rootPassword, retention, unused -> {});
   }
 
   /** Calls {@code beforeStart} to set up the node's state before the API starts. */
-  ApiFixture(
+  public ApiFixture(
       KvLimits limits,
       Optional<String> rootPassword,
       HistoryRetention retention,
@@ -62,7 +66,7 @@ final class ApiFixture implements AutoCloseable {
   }
 
   /** Creates a node whose memory limits are derived from the given heap size. */
-  static ApiFixture withHeap(long heapBytes) throws IOException {
+  public static ApiFixture withHeap(long heapBytes) throws IOException {
     MemoryPlan plan = MemoryPlan.of(heapBytes, Set.of(Purpose.KV_DATA));
     return new ApiFixture(
         new KvLimits(plan.kvBytes(), KvLimits.DEFAULT.maxLeases(), Integer.MAX_VALUE),
@@ -123,21 +127,21 @@ final class ApiFixture implements AutoCloseable {
             .build();
   }
 
-  ApiFixture() throws IOException {
+  public ApiFixture() throws IOException {
     this(KvLimits.DEFAULT);
   }
 
   /** From now on, the monotonic clock advances only by {@link #pass}, and by 1 ns for each read. */
-  void stopClock() {
+  public void stopClock() {
     nanos = new AtomicLong(System.nanoTime())::incrementAndGet;
   }
 
-  void pass(Duration time) {
+  public void pass(Duration time) {
     offset.addAndGet(time.toNanos());
   }
 
   /** Asserts that the call fails with exactly this status code and message. */
-  static void assertRefused(Status.Code code, String text, ThrowingCallable call) {
+  public static void assertRefused(Status.Code code, String text, ThrowingCallable call) {
     Assertions.assertThatThrownBy(call)
         .isInstanceOfSatisfying(
             StatusRuntimeException.class,

@@ -20,19 +20,19 @@ import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.Assertions;
 
 /** Calls methods by their bare name, with requests in protobuf's text format. */
-record AuthClient(ApiFixture fixture, Channel channel) {
+public record AuthClient(ApiFixture fixture, Channel channel) {
 
-  static final String OK = "OK";
-  static final String DENIED = "PERMISSION_DENIED etcdserver: permission denied";
-  static final String NO_USER = "INVALID_ARGUMENT etcdserver: user name is empty";
-  static final String BAD_TOKEN = "UNAUTHENTICATED etcdserver: invalid auth token";
+  public static final String OK = "OK";
+  public static final String DENIED = "PERMISSION_DENIED etcdserver: permission denied";
+  public static final String NO_USER = "INVALID_ARGUMENT etcdserver: user name is empty";
+  public static final String BAD_TOKEN = "UNAUTHENTICATED etcdserver: invalid auth token";
 
-  static AuthClient anonymous(ApiFixture fixture) {
+  public static AuthClient anonymous(ApiFixture fixture) {
     return new AuthClient(fixture, fixture.channel);
   }
 
   /** Enables authentication and returns a client for root, whose password is "root". */
-  static AuthClient enable(ApiFixture fixture) {
+  public static AuthClient enable(ApiFixture fixture) {
 
     AuthClient anonymous = anonymous(fixture);
     anonymous.call("UserAdd", "name: 'root' password: 'root'");
@@ -42,7 +42,7 @@ record AuthClient(ApiFixture fixture, Channel channel) {
   }
 
   /** Adds a user with a role of the same name, and logs in. The password is the name. */
-  AuthClient addUser(String name, String... permissions) {
+  public AuthClient addUser(String name, String... permissions) {
     call("UserAdd", "name: '%s' password: '%s'".formatted(name, name));
     call("RoleAdd", "name: '%s'".formatted(name));
     call("UserGrantRole", "user: '%s' role: '%s'".formatted(name, name));
@@ -52,16 +52,16 @@ record AuthClient(ApiFixture fixture, Channel channel) {
     return login(name, name);
   }
 
-  String token(String user, String password) {
+  public String token(String user, String password) {
     Message response = call("Authenticate", "name: '%s' password: '%s'".formatted(user, password));
     return (String) response.getField(response.getDescriptorForType().findFieldByName("token"));
   }
 
-  AuthClient login(String user, String password) {
+  public AuthClient login(String user, String password) {
     return with("token", token(user, password));
   }
 
-  AuthClient with(String header, String value) {
+  public AuthClient with(String header, String value) {
     var headers = new Metadata();
     headers.put(Metadata.Key.of(header, Metadata.ASCII_STRING_MARSHALLER), value);
     return new AuthClient(
@@ -71,19 +71,19 @@ record AuthClient(ApiFixture fixture, Channel channel) {
   }
 
   /** Makes a call that must succeed, and returns its first response. */
-  Message call(String method, String request) {
+  public Message call(String method, String request) {
     Call call = open(method).send(request).finish();
     Assertions.assertThat(call.outcome()).as("%s %s", method, request).isEqualTo(OK);
     return call.responses.next();
   }
 
   /** Returns "OK", or the code and text of the error. */
-  String outcome(String method, String request) {
+  public String outcome(String method, String request) {
     return open(method).send(request).finish().outcome();
   }
 
   @SuppressWarnings("unchecked") // All requests and responses are protobuf messages.
-  Call open(String name) {
+  public Call open(String name) {
     var method =
         (MethodDescriptor<Message, Message>)
             fixture.api.services().stream()
@@ -100,7 +100,7 @@ record AuthClient(ApiFixture fixture, Channel channel) {
   }
 
   /** An open call of any type. */
-  static final class Call {
+  public static final class Call {
 
     private final CollectingObserver<Message> responses = new CollectingObserver<>();
     private final StreamObserver<Message> requests;
@@ -111,7 +111,7 @@ record AuthClient(ApiFixture fixture, Channel channel) {
       this.prototype = prototype;
     }
 
-    Call send(String request) {
+    public Call send(String request) {
       try {
         Message.Builder builder = prototype.newBuilderForType();
         TextFormat.merge(request, builder);
@@ -122,25 +122,25 @@ record AuthClient(ApiFixture fixture, Channel channel) {
       return this;
     }
 
-    Call finish() {
+    public Call finish() {
       requests.onCompleted();
       return this;
     }
 
     /** Waits for the next response and returns it in text format. */
-    String next() {
+    public String next() {
       return text(responses.next());
     }
 
     /** Waits for the end of the call. */
-    String outcome() {
+    public String outcome() {
       Status status = responses.end();
       return status.isOk() ? OK : status.getCode() + " " + status.getDescription();
     }
   }
 
   /** Returns a message in text format, on one line and without its header. */
-  static String text(Message message) {
+  public static String text(Message message) {
     return TextFormat.printer()
         .emittingSingleLine(true)
         .printToString(message)

@@ -2,6 +2,8 @@ package dev.trimaran.raft.kv.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.raft.kv.api.config.HistoryRetention;
+import dev.trimaran.raft.kv.api.quota.AutoCompaction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -23,6 +23,8 @@ import dev.trimaran.raft.client.etcd.MemberUpdateRequest;
 import dev.trimaran.raft.client.etcd.PutRequest;
 import dev.trimaran.raft.client.etcd.RangeRequest;
 import dev.trimaran.raft.client.etcd.StatusRequest;
+import dev.trimaran.raft.kv.api.errors.Statuses;
+import dev.trimaran.raft.kv.api.members.PeerUrls;
 import dev.trimaran.raft.kv.model.KvError;
 import dev.trimaran.raft.node.model.ClusterMember.State;
 import dev.trimaran.raft.node.model.MemberList;

@@ -5,7 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.raft.node.Membership;
 import dev.trimaran.raft.node.RaftNodeConfig;
-import dev.trimaran.raft.node.member.list.ListChanges;
+import dev.trimaran.raft.node.membership.rules.ListChanges;
 import dev.trimaran.raft.node.model.ClusterMember;
 import dev.trimaran.raft.node.model.MemberList;
 import dev.trimaran.raft.node.model.MemberStatus;
@@ -21,7 +21,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A member list with the real transitions, but without a Raft group. Every member is caught up. */
-final class LocalMembership implements Membership {
+public final class LocalMembership implements Membership {
 
   static final NodeId PEER = new NodeId(0x52);
 
@@ -36,7 +36,7 @@ final class LocalMembership implements Membership {
   volatile boolean isAvailable = true;
 
   /** Lets the founders report their first start, which allows changes. */
-  void startFounders() {
+  public void startFounders() {
     for (ClusterMember member : list.members()) {
       set(ListChanges.report(list, member.id(), member.name(), Set.of(1L), Set.of()));
     }

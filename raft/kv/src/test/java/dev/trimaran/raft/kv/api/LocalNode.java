@@ -20,10 +20,10 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** A single-node group that applies each proposal immediately. Tests can inject failures. */
-final class LocalNode implements RaftNode {
+public final class LocalNode implements RaftNode {
 
-  static final NodeId SELF = new NodeId(0x51);
-  static final NodeId OTHER = new NodeId(0x52);
+  public static final NodeId SELF = new NodeId(0x51);
+  public static final NodeId OTHER = new NodeId(0x52);
 
   private final KvMachine machine;
   private final CompletableFuture<Void> stopped = new CompletableFuture<>();
@@ -39,19 +39,19 @@ final class LocalNode implements RaftNode {
   volatile @Nullable Queue<CompletableFuture<Long>> heldReads;
 
   /** If set, proposals are applied only when this future completes. */
-  volatile @Nullable CompletableFuture<Void> commit;
+  public volatile @Nullable CompletableFuture<Void> commit;
 
-  LocalNode(KvMachine machine) {
+  public LocalNode(KvMachine machine) {
     this.machine = machine;
   }
 
   /** Makes all later requests fail for the given reason. Null restores normal operation. */
-  void fail(RaftException.@Nullable Reason reason) {
+  public void fail(RaftException.@Nullable Reason reason) {
     failure = reason;
   }
 
   /** Sets the leader. Null means that there is no leader. */
-  void lead(@Nullable NodeId next) {
+  public void lead(@Nullable NodeId next) {
     leader = next;
   }
 
@@ -101,7 +101,7 @@ final class LocalNode implements RaftNode {
   }
 
   /** Simulates a commit by other nodes. This node applies the command before the next read. */
-  synchronized void committed(byte[] command) {
+  public synchronized void committed(byte[] command) {
     committed.add(command);
   }
 

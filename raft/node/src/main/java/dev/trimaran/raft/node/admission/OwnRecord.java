@@ -1,7 +1,7 @@
 package dev.trimaran.raft.node.admission;
 
-import dev.trimaran.raft.node.member.MemberFile;
-import dev.trimaran.raft.node.member.MemberRecord;
+import dev.trimaran.raft.node.storageid.MemberFile;
+import dev.trimaran.raft.node.storageid.MemberRecord;
 
 /**
  * The latest content of this node's member file. Updates become durable in order, and each one

@@ -1,6 +1,6 @@
 package dev.trimaran.raft.node.admission;
 
-import dev.trimaran.raft.node.member.MemberState;
+import dev.trimaran.raft.node.storageid.MemberState;
 
 /**
  * The states of {@link Admission}, to whose rules the numbers refer.

@@ -1,12 +1,12 @@
 package dev.trimaran.raft.node.healing;
 
 import dev.trimaran.base.port.Disk;
-import dev.trimaran.raft.node.member.MemberFile;
 import dev.trimaran.raft.node.model.DamagedFileException;
 import dev.trimaran.raft.node.model.FileCheck;
 import dev.trimaran.raft.node.model.ScrubbedFiles;
 import dev.trimaran.raft.node.model.StorageIdentity;
 import dev.trimaran.raft.node.requests.NodeContext;
+import dev.trimaran.raft.node.storageid.MemberFile;
 import dev.trimaran.raft.node.wal.KeptSegmentFiles;
 import dev.trimaran.raft.node.wal.LogFiles;
 import dev.trimaran.raft.node.wal.Wal;

@@ -1,12 +1,12 @@
 package dev.trimaran.raft.node.startup;
 
 import dev.trimaran.base.port.Disk;
-import dev.trimaran.raft.node.member.MemberFile;
-import dev.trimaran.raft.node.member.MemberRecord;
-import dev.trimaran.raft.node.member.MemberState;
 import dev.trimaran.raft.node.model.MemberList;
 import dev.trimaran.raft.node.model.StorageIdentity;
 import dev.trimaran.raft.node.shared.Subdirectory;
+import dev.trimaran.raft.node.storageid.MemberFile;
+import dev.trimaran.raft.node.storageid.MemberRecord;
+import dev.trimaran.raft.node.storageid.MemberState;
 import java.io.IOException;
 
 /** Inspects the other Raft groups in the data directory of a group that is new on this node. */

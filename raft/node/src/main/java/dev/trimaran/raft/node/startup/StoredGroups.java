@@ -2,12 +2,12 @@ package dev.trimaran.raft.node.startup;
 
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Disk;
-import dev.trimaran.raft.node.member.MemberFile;
-import dev.trimaran.raft.node.member.MemberRecord;
 import dev.trimaran.raft.node.model.DamagedFileException;
 import dev.trimaran.raft.node.model.StorageIdentity;
 import dev.trimaran.raft.node.model.WrongDirectoryException;
 import dev.trimaran.raft.node.shared.Subdirectory;
+import dev.trimaran.raft.node.storageid.MemberFile;
+import dev.trimaran.raft.node.storageid.MemberRecord;
 import dev.trimaran.raft.node.wal.LogOwner;
 import java.io.IOException;
 import java.util.Optional;

@@ -1,0 +1,8 @@
+/**
+ * What every call has: the node's reader and writer, the configuration, the request's headers and
+ * the caller's permissions.
+ */
+@NullMarked
+package dev.trimaran.events.node.api.call;
+
+import org.jspecify.annotations.NullMarked;
