@@ -12,6 +12,8 @@ import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.Read;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.memory.MemoryEventLog;
+import dev.trimaran.events.toolkit.process.checkpoint.ProcessProgress;
+import dev.trimaran.events.toolkit.process.checkpoint.WorkerLog;
 import dev.trimaran.events.toolkit.process.steps.OwnWrites;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.worker.WorkerClock;
@@ -21,6 +23,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.IntConsumer;
 import org.junit.jupiter.api.Test;
@@ -164,6 +167,29 @@ class UnprovenStepsTest {
     shop.work();
 
     assertThat(shop.notes()).containsExactly(new Noted(Shop.OTHER_PROCESS), new Noted(1));
+  }
+
+  /** An instance of release 0.7.0 could store such a checkpoint. */
+  @Test
+  void finishesAStoredLateStepThatTheCheckpointHasPassed() throws InterruptedException {
+    var former = new Shop();
+    former.bill(1);
+    former.work();
+shop.append(Append.to("order", ExpectedRevision.ANY, List.of(former.first("order").event())));
+    shop.append(
+        Append.to(
+            "process:shop-a",
+            ExpectedRevision.ANY,
+            List.of(former.first("process:shop-a").event())));
+    long afterStep = shop.first("process:shop-a").position() + 1;
+    var details = ProcessProgress.Details.of(List.of("Billed"), Map.of());
+    var checkpoint = new ProcessProgress("", 0, afterStep, afterStep, List.of(), details);
+    new WorkerLog(shop, WorkerLog.Kind.PROCESS, "shop")
+        .writeLease(UUID.randomUUID(), ExpectedRevision.ANY, checkpoint, null);
+
+    shop.work();
+
+    assertThat(shop.notes()).containsExactly(new Noted(1));
   }
 
   @Test
