@@ -46,7 +46,7 @@ final class EventMetadata {
       UUID id,
       EventContext context,
       int version,
-      Class<?> event,
+      String className,
       @Nullable String subject) {
     var bytes = new ByteArrayOutputStream(128);
     try (JsonGenerator json = mapper.createGenerator(bytes)) {
@@ -57,7 +57,7 @@ final class EventMetadata {
       if (version > 1) {
         json.writeNumberProperty(VERSION, version);
       }
-      json.writeStringProperty(CLASS, event.getName());
+      json.writeStringProperty(CLASS, className);
       if (subject != null) {
         json.writeStringProperty(SubjectMetadata.SUBJECT, subject);
       }

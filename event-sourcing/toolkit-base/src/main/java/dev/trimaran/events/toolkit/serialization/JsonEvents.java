@@ -368,7 +368,12 @@ public final class JsonEvents implements EventSerializer {
           ContentType.JSON,
           encoded.data(),
           EventMetadata.write(
-              mapper, id, context, encoded.version(), event.getClass(), labels.subjectOf(event)),
+              mapper,
+              id,
+              context,
+              encoded.version(),
+              values.storedName(event.getClass()),
+              labels.subjectOf(event)),
           labels.tagsOf(event));
     } catch (JacksonException e) {
       throw new SerializationException(

@@ -55,6 +55,17 @@ public final class ValueMapper {
     return values.writer();
   }
 
+  /**
+   * Returns the class name for an event's metadata. The stored names of the toolkit's own records
+   * are all in the package {@code process}. Release 0.8.0 suspects another application behind any
+   * other name.
+   */
+  String storedName(Class<?> event) {
+    return equals(UNCHECKED)
+        ? event.getName().replace(event.getPackageName(), "dev.trimaran.events.toolkit.process")
+        : event.getName();
+  }
+
   byte[] write(Object event) {
     return equals(UNCHECKED)
         ? base().writeValueAsBytes(event)

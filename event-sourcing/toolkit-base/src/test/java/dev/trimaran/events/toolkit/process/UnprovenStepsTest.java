@@ -175,7 +175,7 @@ class UnprovenStepsTest {
     var former = new Shop();
     former.bill(1);
     former.work();
-shop.append(Append.to("order", ExpectedRevision.ANY, List.of(former.first("order").event())));
+    shop.append(Append.to("order", ExpectedRevision.ANY, List.of(former.first("order").event())));
     shop.append(
         Append.to(
             "process:shop-a",

@@ -1,14 +1,30 @@
 package dev.trimaran.events.toolkit.process.checkpoint;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.events.toolkit.log.ExpectedRevision;
+import dev.trimaran.events.toolkit.memory.MemoryEventLog;
 import dev.trimaran.events.toolkit.worker.core.StoredBacklog;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class ProcessProgressTest {
+
+  @Test
+  void storesTheClassNameThatRelease080Expects() {
+    var streams = new WorkerLog(new MemoryEventLog(), WorkerLog.Kind.PROCESS, "shop");
+    streams.writeLease(
+        UUID.randomUUID(), ExpectedRevision.ANY, ProcessProgress.at(0, List.of()), null);
+
+    assertThat(streams.lease().events().getFirst().event().metadata())
+        .asString(UTF_8)
+        .contains("\"javaClass\":\"dev.trimaran.events.toolkit.process.ProcessProgress\"");
+  }
+
   private static final List<String> TYPES = List.of("Billed", "Paid");
 
   private static StoredBacklog failed(String key, long position) {
