@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit.remote;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.base.codec.Address;
 import dev.trimaran.base.tls.ClientTls;
 import dev.trimaran.base.tls.Tls;
 import io.grpc.ChannelCredentials;
@@ -47,9 +48,8 @@ public record RemoteConfig(
       Checks.argument(
           node.matches("(\\[[0-9a-fA-F:.]+]|[^:/\\s]+):\\d{1,5}"),
           "a node address must be host:port, not '" + node + "'");
-      int port = Integer.parseInt(node.substring(node.lastIndexOf(':') + 1));
       Checks.argument(
-          port >= 1 && port <= 65_535, "the port of '" + node + "' must be from 1 to 65535");
+          Address.parse(node).port() >= 1, "the port of '" + node + "' must be from 1 to 65535");
     }
     Checks.argument(timeout.isPositive(), "the timeout must be positive");
     Checks.argument(attemptTimeout.isPositive(), "the attempt timeout must be positive");
