@@ -78,23 +78,20 @@ final class DataMoveMonitor {
                 && isSettled(ring));
   }
 
-  /**
-   * Waits until every node has reported the settings that limit the replication factor. Releases
-   * before 0.7.0 never do.
-   */
+  /** Waits until every node has reported the settings that limit the replication factor. */
   void awaitReports() throws InterruptedException {
     Retry.Attempts attempts =
         Retry.every(Duration.ofMillis(POLL_MILLIS)).within(STALL_TIMEOUT).start();
     try (var line = new ProgressLine(printer)) {
       for (String silent = unreported(); !silent.isEmpty(); silent = unreported()) {
-        line.status("waiting for " + silent + " to report release 0.7.0 or later ...");
+        line.status("waiting for " + silent + " to start ...");
         if (!attempts.pause()) {
           throw TrimaranException.wrongState(
-              "OLD_RELEASE",
-              "the replication factor is unchanged, because these nodes have not reported release"
-                  + " 0.7.0 or later: "
+              "NODES_NOT_STARTED",
+              "the replication factor is unchanged, because these nodes have not reported"
+                  + " their settings and memory: "
                   + silent,
-              "upgrade and start them, or remove them with trimaran ring remove --lost");
+              "start them, or remove them with trimaran ring remove --lost");
         }
         last = RingState.fetch(connection);
       }

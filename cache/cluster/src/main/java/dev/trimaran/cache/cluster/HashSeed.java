@@ -12,12 +12,10 @@ import dev.trimaran.cache.core.store.ShardStore;
  * <ol>
  *   <li>A node chooses its seed when it joins, and keeps it until it exits. The choice is part of
  *       its entry in the table, so no other node can be mistaken about it.
- *   <li>It chooses the private seed only if all other nodes recognize its {@code SCAN} cursors. An
- *       earlier release would continue from such a cursor, and skip keys.
- *   <li>Ranges and checksums depend on the seed. If two nodes differ, the node with the private
- *       seed turns their resyncs into full copies and omits anti-entropy; see {@code
- *       Peer.hasPublicSeedUnlikeThisNode}. The other node does nothing special, and so may run an
- *       earlier release.
+ *   <li>Ranges and checksums depend on the seed. A cluster that was created before release 0.5.0
+ *       can still have a running node of 0.8.0 with the public seed. If two nodes differ, the node
+ *       with the private seed turns their resyncs into full copies and omits anti-entropy; see
+ *       {@code Peer.hasPublicSeedUnlikeThisNode}. The other node does nothing special.
  * </ol>
  */
 final class HashSeed {
@@ -39,15 +37,9 @@ final class HashSeed {
     return !host.isHashSeedPublic() || peers.table().id() != 0 || node.isController();
   }
 
-  /** Returns the facts with which this node joins (rules 1 and 2). */
+  /** Returns the facts with which this node joins (rule 1). */
   NodeFacts choose(NodeFacts configured) {
-    boolean areAllAble =
-        configured.release() >= NodeFacts.RELEASE_WITH_MARKED_CURSORS
-            && peers.table().nodes().values().stream()
-                .filter(other -> !other.name().equals(configured.name()))
-                .allMatch(
-                    other -> other.facts().release() >= NodeFacts.RELEASE_WITH_MARKED_CURSORS);
-    return host.isHashSeedPublic() && areAllAble ? configured.withPrivateSeed() : configured;
+    return host.isHashSeedPublic() ? configured.withPrivateSeed() : configured;
   }
 
   /**

@@ -18,8 +18,8 @@ import java.util.stream.IntStream;
  * which each primary moves as it does when a node joins.
  *
  * <ol>
- *   <li>Every node must have reported its {@code min-copies}. Earlier releases do not, and would
- *       stop at the command.
+ *   <li>Every node must have reported its {@code min-copies}. Otherwise rule 2 could not be checked
+ *       for a node that has just started.
  *   <li>The factor must be at least every node's {@code min-copies}, or that node would reject all
  *       writes.
  *   <li>Each replica of a shard needs a node of its own.
@@ -74,8 +74,7 @@ final class ReplicationFactor {
       throw new CommandException(
           "TRYAGAIN "
               + node.name()
-              + " has not reported release 0.7.0 or later; upgrade it, or wait until it has"
-              + " started");
+              + " has not reported its --cache-min-copies yet; wait until it has started");
     }
     if (minimum > factor) {
       throw new CommandException(

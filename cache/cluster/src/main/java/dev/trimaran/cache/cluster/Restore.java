@@ -55,9 +55,6 @@ final class Restore {
   /** How many failure timeouts a restore may wait before the log says what it is waiting for. */
   private static final int QUIET_TIMEOUTS = 3;
 
-  /** The first release that sends reports. */
-  private static final int REPORTING_RELEASE = 2;
-
   private final NodeSettings settings;
   private final RoutedEngine engine;
   private final Notices notices;
@@ -191,7 +188,7 @@ final class Restore {
     }
     List<String> loading =
         table.nodes().values().stream()
-            .filter(node -> node.facts().release() >= REPORTING_RELEASE && node.hasShare())
+            .filter(NodeEntry::hasShare)
             .map(NodeEntry::name)
             .filter(name -> !current.reports().containsKey(name))
             .toList();

@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * The progress of a restore, as stored in the ownership table. See {@link Restore}.
  *
  * <p>It is stored as the text of the {@code origin} definition, which otherwise holds a node name.
- * Release 0.2.0 only compares that text with its own name, so it can take part as an empty node.
  *
  * <pre>
  *   backup SOURCE-CLUSTER-ID SOURCE-SHARDS

@@ -164,50 +164,11 @@ public final class CacheNode implements AutoCloseable {
   }
 
   /**
-   * Starts a node that may use only part of the JVM's heap.
-   *
-   * @param heapBytes the number of heap bytes that the cache may use
-   * @throws IOException if the files or addresses cannot be used
-   */
-  public static CacheNode start(CacheConfig config, Outside outside, long heapBytes)
-      throws IOException {
-    return new CacheNode(
-        config, outside, new HeapShare(heapBytes), false, null, Encryption.FROM_CONFIG);
-  }
-
-  /**
-   * Starts a node of a cache cluster. Use {@link #ring} to find out whether the node has joined the
-   * cluster. If the cluster rejects the node, the future returned by {@link #stopped} fails with a
-   * {@link RefusedByClusterException}.
-   *
-   * @throws IOException if the files or addresses cannot be used
-   */
-  public static CacheNode start(
-      CacheConfig config, Outside outside, long heapBytes, ClusterSetup cluster)
-      throws IOException {
-    return new CacheNode(
-        config, outside, new HeapShare(heapBytes), false, cluster, Encryption.FROM_CONFIG);
-  }
-
-  /**
-   * Starts a node with TLS that the caller has loaded.
+   * Starts a node that shares a memory account with the other roles of its server. Use {@link
+   * #ring} to find out whether the node has joined its cluster. If the cluster rejects the node,
+   * the future returned by {@link #stopped} fails with a {@link RefusedByClusterException}.
    *
    * @param cluster the cluster settings, or null for a standalone node
-   * @throws IOException if the files or addresses cannot be used
-   */
-  public static CacheNode start(
-      CacheConfig config,
-      Outside outside,
-      long heapBytes,
-      @Nullable ClusterSetup cluster,
-      Encryption encryption)
-      throws IOException {
-    return new CacheNode(config, outside, new HeapShare(heapBytes), false, cluster, encryption);
-  }
-
-  /**
-   * Starts a node that shares a memory account with the other roles of its server.
-   *
    * @hidden for Trimaran's own modules
    */
   public static CacheNode start(
@@ -385,11 +346,6 @@ public final class CacheNode implements AutoCloseable {
   /** Returns the {@code INFO} metrics that monitoring needs, at most one second old. */
   public ServerFigures metrics() {
     return execution.metrics();
-  }
-
-  /** Same as {@link #metrics}. */
-  public ServerFigures figures() {
-    return metrics();
   }
 
   /**

@@ -47,14 +47,13 @@ final class CacheNodeTest {
 
   @Test
   @Tag("slow")
-  void metricsCountKeysUnderBothMethodNames() throws IOException {
+  void metricsCountKeys() throws IOException {
     var outside = new CacheNode.Outside(new SystemClock(), new SystemRandomness(), null);
     try (CacheNode node = CacheNode.start(CacheSettings.ofStrings().withPort(0).config(), outside);
         PlainClient client = new PlainClient(node.addresses().getFirst())) {
       assertThat(client.ask("MSET a 1 b 2")).isEqualTo("+OK");
       Await.asserted(
           () -> assertThat(node.metrics().databases()).anyMatch(each -> each.keys() == 2));
-      assertThat(node.figures().databases()).isEqualTo(node.metrics().databases());
     }
   }
 

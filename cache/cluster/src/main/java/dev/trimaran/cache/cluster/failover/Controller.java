@@ -6,7 +6,6 @@ import dev.trimaran.cache.cluster.model.Message;
 import dev.trimaran.cache.cluster.model.Notices;
 import dev.trimaran.cache.cluster.table.FailoverRecords;
 import dev.trimaran.cache.cluster.table.Member;
-import dev.trimaran.cache.cluster.table.NodeFacts;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
 import dev.trimaran.cache.cluster.table.Row;
 import dev.trimaran.cache.cluster.table.TableCommand;
@@ -274,9 +273,7 @@ public final class Controller {
     }
     reported = shards.entrySet().stream().map(e -> e.getKey().describe(e.getValue())).toList();
     for (Peer peer : peers.all()) {
-      if (peer.facts().release() >= NodeFacts.RELEASE_WITH_FAILOVER_WAITS) {
-        peer.send(new Message.FailoverWaits(reported));
-      }
+      peer.send(new Message.FailoverWaits(reported));
     }
   }
 }

@@ -110,7 +110,7 @@ public final class Peer {
 
   /**
    * Returns how much memory the peer had for one write at its last answer. The result is {@link
-   * Long#MAX_VALUE} without a report, which release 0.5.0 and earlier never send.
+   * Long#MAX_VALUE} before the first report.
    */
   public long roomBytes() {
     return roomBytes;

@@ -32,10 +32,7 @@ public enum FrameKind {
   REPLICA_DECISIONS,
   LIMIT_RAISED,
   DISK_REPORT,
-  /**
-   * The acknowledgement of a node that cannot write. A primary of release 0.3.0 or earlier ignores
-   * it, and therefore removes the node from its in-sync replica sets.
-   */
+  /** The acknowledgement of a node that cannot write. It counts for reads, but not for writes. */
   UNWRITABLE_ACKNOWLEDGEMENT,
   MEMORY_REPORT;
 

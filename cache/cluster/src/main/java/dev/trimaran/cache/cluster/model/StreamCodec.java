@@ -7,8 +7,8 @@ import java.util.List;
 
 /**
  * Encodes and decodes {@link StreamMessage}s. Their codes share one sequence with those of {@link
- * RecordKind}. Release 0.2.0 exits on an unknown code, so a new message may be sent only to peers
- * of a later release.
+ * RecordKind}. A node stops at an unknown code, so a new message may be sent only to peers that are
+ * known to understand it.
  */
 public final class StreamCodec {
 

@@ -22,9 +22,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Admissions {
 
-  /** The first protocol release with admission. Older nodes accept every replica. */
-  private static final int FIRST_RELEASE = 2;
-
   /** A node that has declined is asked again after this many failure timeouts. */
   private static final int RETRY_TIMEOUTS = 2;
 
@@ -53,17 +50,13 @@ final class Admissions {
             .toList();
   }
 
-  static boolean isSupportedBy(Peer peer) {
-    return peer.facts().release() >= FIRST_RELEASE;
-  }
-
   private @Nullable Verdict verdict(int shard, Member member) {
     Admission admission = byShard.get(shard).get(member);
     return admission == null ? null : admission.verdict;
   }
 
-  boolean hasAccepted(int shard, Peer peer) {
-    return !isSupportedBy(peer) || verdict(shard, peer.member()) == Verdict.ACCEPT;
+  boolean hasAccepted(int shard, Member member) {
+    return verdict(shard, member) == Verdict.ACCEPT;
   }
 
   boolean hasDeclined(int shard, Member member) {
@@ -111,7 +104,7 @@ final class Admissions {
                     && each.getValue().verdict != Verdict.RELEASE));
     candidates.forEach((member, purpose) -> {
       Peer peer = peers.of(member);
-      if (peer == null || !isSupportedBy(peer)) {
+      if (peer == null) {
         return;
       }
       Admission admission = admissions.computeIfAbsent(member, unused -> new Admission());

@@ -144,7 +144,7 @@ final class Reconfiguration {
         if (peer != null
             && !peer.isSelf()
             && primary.replica(member) == null
-            && (inSync.contains(member) || admissions.hasAccepted(primary.shard(), peer))) {
+            && (inSync.contains(member) || admissions.hasAccepted(primary.shard(), member))) {
           streams.add(primary, peer);
         }
       }

@@ -128,7 +128,7 @@ public final class Redundancy {
     if (isRaised) {
       budget.limitRaised();
       for (Peer peer : peers.all()) {
-        if (!peer.isSelf() && Admissions.isSupportedBy(peer)) {
+        if (!peer.isSelf()) {
           peer.send(new Message.LimitRaised());
         }
       }

@@ -275,7 +275,7 @@ final class ReplicaBudget {
           case REQUIRED -> false;
         };
     Peer primary = isDispensable ? peers.primaryOf(entry.shard) : null;
-    return primary != null && !primary.isSelf() && Admissions.isSupportedBy(primary);
+    return primary != null && !primary.isSelf();
   }
 
   /** Selects replicas to release, in-sync replicas last. Returns whether it selected any. */

@@ -175,7 +175,7 @@ public final class ReplicaLoader {
     replicaStore.storage.replaced(); // A running snapshot still describes the unfinished restore.
   }
 
-  /** Treats the backup as standalone data, which is how release 0.2.0 loaded a backup. */
+  /** Treats the backup as standalone data. */
   public void forgetBackup() {
     backup = null;
   }

@@ -51,8 +51,6 @@ import org.jspecify.annotations.Nullable;
  *       busy queue would never arrive. Writers are also held when rule 3 defers a key after the
  *       walk, because two keys could otherwise defer each other forever. Expiry of hash fields
  *       cannot be held, so {@code HDEL} is applied to the partial hash instead.
- *   <li><b>A replica of release 0.2.0 receives every effect</b>, because it would pass incomplete
- *       units on from its backlog. For such a replica, a key is always sent ahead in full.
  * </ol>
  */
 final class Resync {
@@ -69,9 +67,6 @@ final class Resync {
   /** The bytes sent ahead of one unit after which further keys are deferred. */
   private static final int MAX_AHEAD_BYTES = 1 << 20;
 
-  /** The first release whose replicas clear their backlog at the end of a resync. */
-  private static final int RELEASE_WITH_DEFERRED_KEYS = 2;
-
   /** A deferred key, which is due when the walk has completed {@code ranges} ranges. */
   private record Waiting(int ranges, DatabaseKey key) {}
 
@@ -86,7 +81,6 @@ final class Resync {
   private final int shard;
   private final long startVersion;
   private final long[] replicaChecksums;
-  private final boolean mayOmitEffects;
 
   /** The keys sent ahead of the open unit, which may delete a key and then name it again. */
   private final Set<DatabaseKey> sentForUnit = new HashSet<>();
@@ -124,7 +118,6 @@ final class Resync {
     shard = source.shard();
     startVersion = source.last();
     out = new EntrySlices(link, shard, rules);
-    mayOmitEffects = peer.facts().release() >= RELEASE_WITH_DEFERRED_KEYS;
   }
 
   boolean isComplete() {
@@ -145,9 +138,6 @@ final class Resync {
   /** Called before a command changes a key, or reads it in order to change another key. */
   void beforeChange(DatabaseKey key) {
     if (deferred.contains(key)) {
-      if (!mayOmitEffects) {
-        sendInFull(key);
-      }
       return;
     }
     long handle = handle(key);
@@ -159,9 +149,7 @@ final class Resync {
         || !sentForUnit.add(key)) {
       return;
     }
-    if (mayOmitEffects
-        && exists
-        && (bytesForUnit >= MAX_AHEAD_BYTES || ValueSlices.isLarge(keys, handle))) {
+    if (exists && (bytesForUnit >= MAX_AHEAD_BYTES || ValueSlices.isLarge(keys, handle))) {
       defer(key);
       return;
     }
@@ -169,7 +157,11 @@ final class Resync {
       sentOnce.add(key);
     }
     long before = link.written();
-    sendInFull(key);
+    if (exists) {
+      out.sendEntry(keys, handle);
+    } else {
+      out.sendAbsent(key);
+    }
     bytesForUnit += link.written() - before;
   }
 
@@ -180,7 +172,7 @@ final class Resync {
 
   /** Sends a unit without its effects on deferred keys (rule 3). */
   void sendUnit(Wire unit) {
-    if (deferred.isEmpty() || !mayOmitEffects || rules.has(ClusterBug.EFFECT_ON_DEFERRED_KEY)) {
+    if (deferred.isEmpty() || rules.has(ClusterBug.EFFECT_ON_DEFERRED_KEY)) {
       link.send(unit);
       return;
     }
@@ -324,19 +316,6 @@ final class Resync {
     return true;
   }
 
-  /** Sends all that the replica lacks of a key, and leaves the transfer of another key as it is. */
-  private void sendInFull(DatabaseKey key) {
-    Transfer other = isInTransit(key) ? null : transfer;
-    if (other != null) {
-      transfer = null;
-    }
-    boolean done = false;
-    while (!done) {
-      done = sendNext(key);
-    }
-    transfer = other;
-  }
-
   private boolean isInTransit(DatabaseKey key) {
     return transfer != null && transfer.key().equals(key);
   }
@@ -365,6 +344,5 @@ final class Resync {
     Checks.that(
         transfer == null || deferred.contains(transfer.key()), "the key in transit is deferred");
     Checks.that(urgent.size() <= deferred.size(), "every urgent key is deferred");
-    Checks.that(mayOmitEffects || urgent.isEmpty(), "only an omitted effect makes a key urgent");
   }
 }

@@ -201,10 +201,8 @@ final class Broadcasts implements OtherNodes, PubSub.Relay, Monitors.Relay {
   }
 
   private void report(Peer peer, ClientMessage.Subscribers count) {
-    if (NodeQueries.isSupportedBy(peer)) {
-      count.send(peer.clients());
-      congested |= LinkLimits.isCongested(peer);
-    }
+    count.send(peer.clients());
+    congested |= LinkLimits.isCongested(peer);
   }
 
   /** Called when the link to a peer was reset, which may have lost messages in both directions. */

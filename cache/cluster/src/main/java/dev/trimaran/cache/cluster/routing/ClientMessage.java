@@ -31,8 +31,8 @@ sealed interface ClientMessage {
    *
    * @param tracking whether a client has tracking enabled, and so needs the names of changed keys
    * @param events whether a client has subscriptions, and so may need keyspace events
-   * @param monitor whether a client is in {@code MONITOR} mode. Release 0.2.0 neither sends nor
-   *     reads this last flag.
+   * @param monitor whether a client is in {@code MONITOR} mode. This flag is sent only if it is
+   *     true.
    */
   record Interest(boolean tracking, boolean events, boolean monitor) implements ClientMessage {
 

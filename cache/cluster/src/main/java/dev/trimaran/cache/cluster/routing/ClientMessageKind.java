@@ -8,8 +8,8 @@ import java.util.List;
 
 /**
  * The first number of each message on the client link, which is the ordinal plus one. New kinds go
- * at the end. Release 0.2.0 stops when it receives a kind after {@link #BROADCAST}, so the sender
- * must check the peer's release.
+ * at the end. A node stops when it receives an unknown kind, so a new kind may be sent only to
+ * peers that are known to understand it.
  *
  * <p>Control messages are {@link ClientMessage} records. Messages that are sent for each request or
  * key are written directly into the link's buffer, so that they allocate nothing.

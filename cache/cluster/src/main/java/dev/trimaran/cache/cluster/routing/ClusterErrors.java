@@ -48,11 +48,6 @@ final class ClusterErrors {
           "ERR the change may or may not last: the Raft group that stores the ownership table"
               + " has no majority and has not confirmed it");
 
-  static final CommandException LIBRARY_TOO_NEW =
-      new CommandException(
-          "ERR the library uses the name 'server', which nodes of release 0.2.0 do not support; use"
-              + " 'redis' instead, or upgrade all nodes first");
-
   static final CommandException TOO_MANY_DEFINITIONS =
       new CommandException(
           "ERR the users and functions of a cluster are limited to 1 MiB in total; remove some of"

@@ -51,11 +51,6 @@ final class ClusterSettings {
   /** How many failure timeouts to wait for the settings of a node that is reachable but busy. */
   private static final int MAX_CATCH_UP_TIMEOUTS = 2;
 
-  /**
-   * How many heartbeats to wait for a node of release 0.2.0, which does not say when it is done.
-   */
-  private static final int LEGACY_HEARTBEATS = 2;
-
   private record Question(Peer from, SettingsMessage.Confirm confirm) {}
 
   private final Router router;
@@ -79,7 +74,6 @@ final class ClusterSettings {
   private @Nullable LocalSettings local;
 
   private OwnershipTable applied = OwnershipTable.EMPTY;
-  private Setting legacyPassword = Setting.NONE;
 
   /** The latest time of any known change. A new change is later, even if the clocks differ. */
   private long latestMs;
@@ -160,10 +154,10 @@ final class ClusterSettings {
     if (state == State.CATCHING_UP
         && !peers.rules().has(ClusterBug.SERVES_BEFORE_USERS_ARE_KNOWN)) {
       Map<String, Set<String>> before = access.passwords();
-      local().update(stored, nextTime(), legacyPassword);
+      local().update(stored, nextTime());
       access.reauthenticate(before);
     } else {
-      local().update(stored, nextTime(), legacyPassword);
+      local().update(stored, nextTime());
     }
     router.units.commit(); // A lower memory limit may have evicted keys.
     proposeUnrecorded();
@@ -193,11 +187,7 @@ final class ClusterSettings {
     long waitedMs = peers.now() - admittedMs;
     boolean isWaiting = !local().unrecorded().isEmpty();
     for (Peer peer : exchange.reachable()) {
-      long limitMs =
-          SettingsExchange.isLegacy(peer)
-              ? LEGACY_HEARTBEATS * peers.rules().heartbeatMs()
-              : MAX_CATCH_UP_TIMEOUTS * peers.rules().timeoutMs();
-      if (!heard.contains(peer) && waitedMs < limitMs) {
+      if (!heard.contains(peer) && waitedMs < MAX_CATCH_UP_TIMEOUTS * peers.rules().timeoutMs()) {
         peer.need();
         isWaiting = true;
       }
@@ -214,32 +204,20 @@ final class ClusterSettings {
   }
 
   /** Handles a {@link ClientMessageKind#BROADCAST}: a change of a parameter or of the scripts. */
-  void receivedChange(Peer from, WireReader message) {
+  void receivedChange(WireReader message) {
     long timeMs = message.number();
     Arguments request = new Arguments();
     message.request(request);
     latestMs = Math.max(latestMs, timeMs);
     if (request.text(0).equalsIgnoreCase("script")) {
-      scripts.apply(timeMs == 0 ? nextTime() : timeMs, request);
+      scripts.apply(timeMs, request);
       return;
     }
     String name = request.text(2).toLowerCase(Locale.ROOT);
-    Setting setting = new Setting(timeMs, request.text(3));
-    parameters.offer(name, setting);
-    boolean isLegacyPassword =
-        name.equals("requirepass")
-            && SettingsExchange.isLegacy(from)
-            && setting.isNewerThan(legacyPassword);
-    if (isLegacyPassword) {
-      legacyPassword = setting;
-    }
+    parameters.offer(name, new Setting(timeMs, request.text(3)));
     if (state != State.JOINING) {
-      if (isLegacyPassword) {
-        update();
-      } else {
-        local().applyParameters();
-        router.units.commit();
-      }
+      local().applyParameters();
+      router.units.commit();
     }
   }
 

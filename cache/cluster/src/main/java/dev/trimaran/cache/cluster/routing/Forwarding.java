@@ -146,11 +146,7 @@ final class Forwarding {
       case ANSWERED -> answered(takeOldest(from, unanswered), message.rest());
       case RETURNED -> {
         orderedAt = OUT_OF_ORDER;
-        if (ReplyStatus.supportsResolved(from)) {
-          takeOldest(from, unanswered).returned();
-        } else {
-          takeOldest(from, unanswered).interrupt(); // The request may have been blocked there.
-        }
+        takeOldest(from, unanswered).returned();
       }
       case RESOLVED -> {
         Arguments absolute = new Arguments();

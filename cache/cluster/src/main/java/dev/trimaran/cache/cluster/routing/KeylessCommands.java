@@ -128,12 +128,7 @@ final class KeylessCommands {
 
   /** Runs {@code INFO} on this node, once the other nodes have reported their totals. */
   private boolean info(CommandSpec spec, Arguments request) {
-    boolean hasKeyspace = InfoTotals.selects(request, "keyspace");
-    if (!router.peers.all().stream().allMatch(NodeQueries::isSupportedBy)) {
-      totals = null;
-      return hasKeyspace ? scatter(spec, request, Route.INFO) : local(spec, request, Route.INFO);
-    }
-    if (!hasKeyspace && !InfoTotals.selects(request, "clients")) {
+    if (!InfoTotals.selects(request, "keyspace") && !InfoTotals.selects(request, "clients")) {
       return local(spec, request, Route.INFO);
     }
     if (!client.queue.isEmpty()) {

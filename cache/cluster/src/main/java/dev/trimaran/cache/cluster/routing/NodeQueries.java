@@ -9,7 +9,6 @@ import dev.trimaran.cache.cluster.model.Message;
 import dev.trimaran.cache.cluster.model.MessageCodec;
 import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.model.WireReader;
-import dev.trimaran.cache.cluster.table.NodeFacts;
 import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.engine.Client;
 import dev.trimaran.cache.core.engine.NodeActivity;
@@ -95,11 +94,6 @@ public final class NodeQueries {
     answering = router.routed.openProxy(0, new Session(0).outbox());
   }
 
-  /** Returns whether a peer knows the messages that release 0.3.0 added for cluster scope. */
-  static boolean isSupportedBy(Peer peer) {
-    return peer.facts().release() >= NodeFacts.RELEASE_WITH_SERVER_NAME;
-  }
-
   /** Asks the other reachable nodes for their totals. */
   Poll askForTotals() {
     return ask(
@@ -116,7 +110,7 @@ public final class NodeQueries {
           case "function|kill" -> Message.Topic.FUNCTION_KILL;
           default -> Message.Topic.FUNCTION_STATS;
         };
-    return ask(topic, resp3, peers.all().stream().filter(NodeQueries::isSupportedBy).toList());
+    return ask(topic, resp3, List.copyOf(peers.all()));
   }
 
   Poll askForShardSizes(List<Peer> asked) {

@@ -10,7 +10,6 @@ import dev.trimaran.cache.core.protocol.reply.ReplyBytes;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.ToLongFunction;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -23,8 +22,6 @@ final class NodeReplies {
   private static final int SLOWLOG_TIME = 1;
   private static final int ACL_LOG_AGE = 11;
   private static final Word ID = Word.of("ID");
-
-  private static final Pattern CLIENT_LINE = Pattern.compile("id=[0-9]{1,18} ");
 
   private NodeReplies() {}
 
@@ -65,8 +62,6 @@ final class NodeReplies {
     StringBuilder lines = new StringBuilder();
     replies.stream()
         .flatMap(reply -> ReplyBytes.text(reply).lines())
-        // Release 0.2.0 allows line breaks in the name of a user.
-        .filter(line -> CLIENT_LINE.matcher(line).lookingAt())
         .sorted(
             Comparator.comparingInt((String line) -> requested.indexOf(id.applyAsLong(line)))
                 .thenComparingLong(id))

@@ -300,14 +300,11 @@ final class ProxyClient extends RoutedClient {
     return true;
   }
 
-  /** If the client's node cannot receive the IDs, the request fails when the primary changes. */
   @Override
   void resolved(PendingRequest blockedRequest, Arguments absolute) {
-    if (ReplyStatus.supportsResolved(origin)) {
-      blockedRequest.resolve(absolute);
-      reply(ReplyStatus.RESOLVED).request(0, absolute);
-      origin.clients().end();
-    }
+    blockedRequest.resolve(absolute);
+    reply(ReplyStatus.RESOLVED).request(0, absolute);
+    origin.clients().end();
   }
 
   @Override

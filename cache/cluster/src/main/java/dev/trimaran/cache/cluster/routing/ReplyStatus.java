@@ -1,6 +1,5 @@
 package dev.trimaran.cache.cluster.routing;
 
-import dev.trimaran.cache.cluster.link.Peer;
 import dev.trimaran.cache.cluster.model.WireReader;
 import java.util.List;
 
@@ -18,16 +17,9 @@ enum ReplyStatus {
    */
   RESOLVED;
 
-  /** The first release that sends and understands {@link #RESOLVED}. */
-  private static final int RELEASE_WITH_RESOLVED = 2;
-
   private static final List<ReplyStatus> ALL = List.of(values());
 
   static ReplyStatus read(WireReader message) {
     return ALL.get(message.small());
-  }
-
-  static boolean supportsResolved(Peer peer) {
-    return peer.facts().release() >= RELEASE_WITH_RESOLVED;
   }
 }

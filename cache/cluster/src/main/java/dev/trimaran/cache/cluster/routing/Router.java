@@ -235,7 +235,7 @@ public final class Router implements Link.Listener {
       case MODIFIED -> broadcasts.receivedModified(message);
       case FLUSHED -> routed.invalidateTracked();
       case PUBLISHED -> broadcasts.receivedPublished(message);
-      case BROADCAST -> settings.receivedChange(from, message);
+      case BROADCAST -> settings.receivedChange(message);
       case SETTINGS -> settings.received(from, SettingsMessage.read(message));
     }
   }

@@ -63,18 +63,15 @@ final class Scatter {
       case POP -> new MultiSlotCommands(this).pop(1);
       case DATABASE, WAIT -> new DatabaseCommands(this).begin();
       case EVERY_NODE -> {
-        askNodes(request);
+        askNodes();
         merge(replies -> NodeReplies.merge(spec, request, replies, reply), true);
-      }
-      case INFO -> {
-        askNodes(Arguments.of("INFO", "keyspace"));
-        merge(replies -> InfoTotals.mergeTexts(replies, reply), false);
       }
       case LOCAL,
           KEYS,
           NODE_DATA,
           BROADCAST,
           RUNNING_SCRIPT,
+          INFO,
           DEFINITION,
           SHARD,
           EXEC,
@@ -161,14 +158,14 @@ final class Scatter {
     notBeforeMs = client.peers.now() + POLL_MS;
   }
 
-  /** Sends the request to this node, and {@code ofOthers} to every other reachable node. */
-  private void askNodes(Arguments ofOthers) {
+  /** Sends the request to this node and to every other reachable node. */
+  private void askNodes() {
     Peers peers = client.peers;
     client.forwarding.send(
         part(PendingRequest.NO_SHARD, request), requireNonNull(peers.of(peers.self())));
     for (Peer peer : peers.all()) {
       if (!peer.isSelf() && !peer.isLost()) {
-        client.forwarding.send(part(PendingRequest.NO_SHARD, ofOthers), peer);
+        client.forwarding.send(part(PendingRequest.NO_SHARD, request), peer);
       }
     }
   }

@@ -1,7 +1,5 @@
 package dev.trimaran.cache.cluster.routing;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import dev.trimaran.cache.cluster.link.Peer;
 import dev.trimaran.cache.core.commands.script.ScriptCache;
 import dev.trimaran.cache.core.model.Arguments;
@@ -30,9 +28,6 @@ import java.util.Set;
  * </ol>
  */
 final class ScriptExchange {
-
-  /** The first release that understands {@link ClientMessage.ScriptText}. */
-  private static final int RELEASE_WITH_EXCHANGE = 2;
 
   private static final Word EVAL = Word.of("EVAL");
   private static final Word EVAL_RO = Word.of("EVAL_RO");
@@ -71,24 +66,11 @@ final class ScriptExchange {
 
   private void share(Peer peer, String digest) {
     ScriptCache.Source source = cache.source(digest);
-    boolean understands = peer.facts().release() >= RELEASE_WITH_EXCHANGE;
     if (source == null) {
-      if (understands) {
-        new ClientMessage.ScriptWanted(cache.generation(), digest).send(peer.clients());
-      }
+      new ClientMessage.ScriptWanted(cache.generation(), digest).send(peer.clients());
     } else if (markShared(peer, digest)) {
-      if (understands) {
-        send(peer, ClientMessage.ScriptText.UNREQUESTED, source);
-      } else {
-        Arguments load = Arguments.of(ascii("SCRIPT"), ascii("LOAD"), source.code());
-        ClientMessageKind.BROADCAST.begin(peer.clients()).number(0).request(0, load);
-        peer.clients().end();
-      }
+      send(peer, ClientMessage.ScriptText.UNREQUESTED, source);
     }
-  }
-
-  private static byte[] ascii(String word) {
-    return word.getBytes(US_ASCII);
   }
 
   private static void send(Peer peer, long inGeneration, ScriptCache.Source source) {

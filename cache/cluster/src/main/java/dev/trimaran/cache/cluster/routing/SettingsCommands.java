@@ -42,15 +42,6 @@ final class SettingsCommands {
   /** Runs a command, stages its reply, and returns what the reply must wait for, if anything. */
   PendingRequest.@Nullable Condition run(
       ConnectedClient client, CommandSpec spec, Arguments request) {
-    if (ReleaseGate.rejects(request, router.peers.table())) {
-      router.routed.reject(
-          client.client,
-          request,
-          client.staged,
-          ClusterErrors.LIBRARY_TOO_NEW,
-          router.peers.wallMs());
-      return null;
-    }
     boolean isScript = spec.name().startsWith("script|");
     SortedMap<String, String> before =
         isScript ? Collections.emptySortedMap() : router.routed.definitions();

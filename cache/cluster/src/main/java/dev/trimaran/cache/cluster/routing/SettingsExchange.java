@@ -5,7 +5,6 @@ import dev.trimaran.cache.cluster.link.Peers;
 import dev.trimaran.cache.cluster.settings.SettingsMessage;
 import dev.trimaran.cache.cluster.settings.SharedParameters;
 import dev.trimaran.cache.cluster.settings.SharedScripts;
-import dev.trimaran.cache.cluster.table.NodeFacts;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandException;
 import java.util.HashSet;
@@ -40,11 +39,6 @@ final class SettingsExchange {
     this.scripts = scripts;
   }
 
-  /** Release 0.2.0 has no {@link SettingsMessage}, and expects a time only with a parameter. */
-  static boolean isLegacy(Peer peer) {
-    return peer.facts().release() < NodeFacts.RELEASE_WITH_SERVER_NAME;
-  }
-
   List<Peer> reachable() {
     return peers.all().stream().filter(peer -> !peer.isSelf() && !peer.isLost()).toList();
   }
@@ -64,19 +58,12 @@ final class SettingsExchange {
     if (!informed.add(peer)) {
       return;
     }
-    boolean isLegacy = isLegacy(peer);
     parameters
         .all()
-        .forEach((name, setting) -> {
-          // A legacy node would let this password override a newer one in the table.
-          if (!isLegacy || !name.equals("requirepass")) {
-            send(peer, setting.timeMs(), Arguments.of("CONFIG", "SET", name, setting.value()));
-          }
-        });
-    scripts.forEach(!isLegacy, (timeMs, request) -> send(peer, timeMs, request));
-    if (!isLegacy) {
-      send(peer, new SettingsMessage.AllSent());
-    }
+        .forEach((name, setting) ->
+            send(peer, setting.timeMs(), Arguments.of("CONFIG", "SET", name, setting.value())));
+    scripts.forEach((timeMs, request) -> send(peer, timeMs, request));
+    send(peer, new SettingsMessage.AllSent());
   }
 
   /** Sends a change to every reachable node. */
@@ -88,11 +75,7 @@ final class SettingsExchange {
   }
 
   private static void send(Peer peer, long timeMs, Arguments request) {
-    boolean hasTime = !isLegacy(peer) || request.text(0).equalsIgnoreCase("config");
-    ClientMessageKind.BROADCAST
-        .begin(peer.clients())
-        .number(hasTime ? timeMs : 0)
-        .request(0, request);
+    ClientMessageKind.BROADCAST.begin(peer.clients()).number(timeMs).request(0, request);
     peer.clients().end();
   }
 
@@ -102,8 +85,7 @@ final class SettingsExchange {
   }
 
   /**
-   * Returns a condition that is met when every reachable node has applied all changes so far. Nodes
-   * of release 0.2.0 cannot confirm, and are not waited for.
+   * Returns a condition that is met when every reachable node has applied all changes so far.
    *
    * @param command a command that every node must run as well, or empty
    */
@@ -112,14 +94,7 @@ final class SettingsExchange {
         new Confirmation(
             new SettingsMessage.Confirm(
                 ++lastId, peers.table().definitions().number(), command, subjects));
-    for (Peer peer : reachable()) {
-      if (!isLegacy(peer)) {
-        confirmation.missing.add(peer);
-      } else if (!command.isEmpty()) {
-        inform(peer);
-        send(peer, 0, Arguments.of(command.split(" ")));
-      }
-    }
+    confirmation.missing.addAll(reachable());
     confirmations.put(lastId, confirmation);
     confirmation.ask();
     return confirmation;

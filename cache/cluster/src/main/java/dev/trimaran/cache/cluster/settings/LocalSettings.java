@@ -99,20 +99,11 @@ public final class LocalSettings {
    * Applies the table.
    *
    * @param timeMs the time to record for configured values that have changed
-   * @param legacyPassword the latest {@code CONFIG SET requirepass} at a node of release 0.2.0,
-   *     which does not store it in the table
    */
-  public void update(StoredSettings table, long timeMs, Setting legacyPassword) {
+  public void update(StoredSettings table, long timeMs) {
     long changedBeforeMs = stored.defaultChangedMs();
     unrecorded = configurationChanges(table, timeMs);
     stored = table.with(unrecorded);
-    if (legacyPassword.timeMs() > latestPasswordMs()) {
-      SortedSet<String> hashes = Passwords.hashesOf(legacyPassword.value());
-      unrecorded.putAll(
-          defaultUserChange(
-              Passwords.withHashes(passwords().defaultUser(), hashes), legacyPassword.timeMs()));
-      stored = table.with(unrecorded);
-    }
     if (stored.defaultChangedMs() != changedBeforeMs) {
       // Apply it even if it is the same: the cluster port may have changed it on this node alone.
       applied.replace(DEFAULT_USER, "");
@@ -131,13 +122,6 @@ public final class LocalSettings {
 
   private Passwords passwords() {
     return new Passwords(stored, node, initialDefaultUser);
-  }
-
-  private long latestPasswordMs() {
-    return stored.nodes().stream()
-        .map(name -> stored.configuration(name).getOrDefault(Passwords.PARAMETER, Setting.NONE))
-        .mapToLong(Setting::timeMs)
-        .reduce(stored.defaultChangedMs(), Math::max);
   }
 
   private SortedMap<String, String> configurationChanges(StoredSettings table, long timeMs) {

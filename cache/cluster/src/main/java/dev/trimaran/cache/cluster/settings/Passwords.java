@@ -34,8 +34,8 @@ final class Passwords {
 
   /**
    * The setting in a node's configuration that identifies the stored default user at the time when
-   * the password was configured. It detects commands at nodes of release 0.2.0, which store no
-   * time.
+   * the password was configured. It detects a later command for which the table has no time, as in
+   * a table that release 0.2.0 has written. Release 0.8.0 ignores a configured password without it.
    */
   static final String BASIS = "default-user";
 

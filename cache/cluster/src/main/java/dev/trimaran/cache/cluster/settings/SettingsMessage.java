@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A message about settings on the client link, for nodes of release 0.3.0 and later. The link
- * delivers messages in order, so each one also proves that the changes sent before it have arrived.
+ * A message about settings on the client link. The link delivers messages in order, so each one
+ * also proves that the changes sent before it have arrived.
  */
 public sealed interface SettingsMessage {
 

@@ -72,8 +72,8 @@ public final class SharedScripts {
   }
 
   /** Passes the time and the request of every change that another node needs. */
-  public void forEach(boolean withFlush, BiConsumer<Long, Arguments> changes) {
-    if (withFlush && flushedMs > 0) {
+  public void forEach(BiConsumer<Long, Arguments> changes) {
+    if (flushedMs > 0) {
       changes.accept(flushedMs, FLUSH);
     }
     loadedMs.forEach((text, timeMs) -> changes.accept(timeMs, load(text)));

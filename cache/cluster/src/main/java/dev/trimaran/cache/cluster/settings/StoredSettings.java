@@ -21,9 +21,8 @@ import java.util.TreeMap;
  * </pre>
  *
  * <p>Their value is {@code #} followed by a name, a time and a hex-encoded value for each setting.
- * Release 0.2.0 reads every entry that starts with {@code user} as a line of an ACL file, where
- * {@code #} starts a comment. It therefore ignores these entries, both during a rolling upgrade and
- * after a downgrade. They cannot collide with a user, because user names contain no spaces.
+ * The entries have the form of ACL comments, because stored tables contain them in that form. They
+ * cannot collide with a user, because user names contain no spaces.
  *
  * @param nodes the names of the cluster's nodes; the configurations of removed nodes are ignored
  */

@@ -20,8 +20,7 @@ import org.jspecify.annotations.Nullable;
  *   user failover abandoned NODE   where the cluster continued without NODE: "#SHARD:EPOCH:VERSION ..."
  * </pre>
  *
- * <p>Release 0.2.0 reads a definition that starts with {@code user} as a line of an ACL file, where
- * {@code #} starts a comment. It therefore ignores these records, also after a downgrade.
+ * <p>The records have the form of ACL comments, because stored tables contain them in that form.
  */
 public final class FailoverRecords {
 

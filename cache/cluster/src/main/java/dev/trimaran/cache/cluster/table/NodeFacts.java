@@ -24,23 +24,14 @@ public record NodeFacts(
     boolean voter,
     int release) {
 
-  /** Since 0.3.0, scripts and function libraries may say {@code server} for {@code redis}. */
-  public static final int RELEASE_WITH_SERVER_NAME = 2;
-
-  /** Since 0.3.0, nodes understand reports of waiting failovers. */
-  public static final int RELEASE_WITH_FAILOVER_WAITS = 2;
-
-  /** Since 0.5.0, a {@code SCAN} cursor shows from which hash seed it stems. */
-  public static final int RELEASE_WITH_MARKED_CURSORS = 3;
+  /** The version of the protocol between nodes that this release speaks. */
+  public static final int RELEASE = 3;
 
   /**
-   * The node derives its hash seed from the cluster's ID. It announces this version only if the
-   * cluster secret is public, and all other nodes understand its cursors.
+   * The same protocol, on a node that derives its hash seed from the cluster's ID. Release 0.8.0
+   * recognizes such a node by exactly this number, so no node may advertise a higher one.
    */
-  public static final int RELEASE_WITH_PRIVATE_SEED = 4;
-
-  /** The version of the protocol between nodes that this release speaks. */
-  public static final int RELEASE = RELEASE_WITH_MARKED_CURSORS;
+  private static final int RELEASE_WITH_PRIVATE_SEED = 4;
 
   public static final int MAX_WEIGHT = 100;
 

@@ -14,7 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Compares the codec with frames that were recorded from release 0.2.0. */
+/** Compares the codec with recorded frames, whose encoding release 0.8.0 also uses. */
 class MessageCodecTest {
 
   private static final Map<FrameKind, byte[]> RECORDED = new EnumMap<>(FrameKind.class);
@@ -63,14 +63,14 @@ class MessageCodecTest {
   }
 
   @Test
-  void earlierReleasesIgnoreTheAcknowledgementOfANodeThatCannotWrite() throws DecodeException {
+  void theAcknowledgementOfANodeThatCannotWriteHasItsOwnKind() throws DecodeException {
     Message sent =
         new Message.Acknowledgements(
             0, false, List.of(new Acknowledgement(0, 2, 2, 6, true, 7, true)), DiskState.FULL);
     WireReader in =
         new WireReader(MessageCodec.write(new FrameHeader(1, 2, 3), sent, new Wire()).copy());
     FrameKind kind = requireNonNull(FrameKind.of(in.small()));
-    assertThat(kind).as("the last kind of release 0.3.0").isGreaterThan(FrameKind.LIMIT_RAISED);
+    assertThat(kind).isEqualTo(FrameKind.UNWRITABLE_ACKNOWLEDGEMENT);
     MessageCodec.readHeader(in);
     assertThat(MessageCodec.read(kind, in)).isEqualTo(sent);
   }

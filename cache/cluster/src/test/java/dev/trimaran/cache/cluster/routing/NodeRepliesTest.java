@@ -69,21 +69,4 @@ final class NodeRepliesTest {
         .map(NodeReplies::reportsRunningScript)
         .containsExactly(false, true);
   }
-
-  @Test
-  void theKeysOfOlderNodesAreReadFromTheirInfoText() {
-    Reply out = new Reply();
-    InfoTotals.mergeTexts(
-        bytes(
-            bulk("# Keyspace\r\ndb0:keys=3,expires=1,avg_ttl=100\r\n\r\n# Ring\r\n"),
-            "-ERR lost\r\n",
-            bulk("# Keyspace\r\ndb0:keys=4,expires=3,avg_ttl=500\r\n")),
-        out);
-    assertThat(new String(out.array(), 0, out.length(), UTF_8))
-        .isEqualTo(bulk("# Keyspace\r\ndb0:keys=7,expires=4,avg_ttl=400\r\n\r\n# Ring\r\n"));
-  }
-
-  private static String bulk(String text) {
-    return "$" + text.length() + "\r\n" + text + "\r\n";
-  }
 }

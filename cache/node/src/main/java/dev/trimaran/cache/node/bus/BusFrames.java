@@ -22,10 +22,7 @@ abstract class BusFrames extends ByteToMessageDecoder {
   /** The limit leaves room for the longest frame, an ownership table with all its definitions. */
   private static final int MAX_FRAME_BYTES = 16 << 20;
 
-  /**
-   * A dialer's first frame, which asks for receipts, and also each receipt. An earlier release
-   * takes it for a frame of the unknown kind 127, and ignores it.
-   */
+  /** A dialer's first frame, which asks for receipts, and also each receipt. */
   static final byte[] RECEIPT = {127, 0, 0, 0};
 
   final TcpBus bus;

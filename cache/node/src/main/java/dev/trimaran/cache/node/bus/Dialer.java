@@ -44,8 +44,7 @@ import org.jspecify.annotations.Nullable;
  *       two nodes with TLS in clear text until one of them restarts.
  *   <li>The peer confirms the arrival of bytes with a receipt. Without one, the dialer replaces the
  *       connection, because after a network partition, TCP would wait for up to two minutes before
- *       it retransmits. Releases before 0.7.0 send no receipts, so the rule applies after the
- *       first.
+ *       it retransmits.
  * </ol>
  */
 final class Dialer {
@@ -75,9 +74,6 @@ final class Dialer {
 
   /** When a frame was last written, or the queue was last empty. */
   private long progressMs;
-
-  /** Whether the current connection has delivered a receipt. */
-  private boolean hasReceipts;
 
   /** When the first frame after the last receipt was written, or {@code Long.MAX_VALUE}. */
   private long unconfirmedMs = Long.MAX_VALUE;
@@ -112,8 +108,8 @@ final class Dialer {
   }
 
   private void dropIfStalled(long now) {
-    if (hasReceipts && channel != null && unconfirmedMs < now - bus.stallTimeoutMs()) { // Rule 4
-      hasReceipts = false;
+    if (channel != null && unconfirmedMs < now - bus.stallTimeoutMs()) { // Rule 4
+      unconfirmedMs = Long.MAX_VALUE;
       if (channel.isOpen()) {
         channel.config().setOption(ChannelOption.SO_LINGER, 0); // Discards the unsent bytes.
       }
@@ -171,7 +167,6 @@ final class Dialer {
         "a dialer has a connection exactly while it authenticates or is ready");
     state = next;
     channel = connection;
-    hasReceipts = false;
     unconfirmedMs = Long.MAX_VALUE;
   }
 
@@ -279,7 +274,6 @@ final class Dialer {
     void received(ChannelHandlerContext context, byte[] frame) {
       if (authenticated && Arrays.equals(frame, RECEIPT)) {
         if (context.channel() == channel) {
-          hasReceipts = true;
           unconfirmedMs = Long.MAX_VALUE;
         }
       } else if (authenticated) {

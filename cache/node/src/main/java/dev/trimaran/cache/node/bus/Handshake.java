@@ -26,13 +26,12 @@ import org.jspecify.annotations.Nullable;
  * nonces prevent replay, and the role prevents one side's proof from being reflected as the
  * other's.
  *
- * <p>The rejection lets a dialer tell a wrong secret from a connection that merely broke. Release
- * 0.2.0 does not send it, and closes the connection on receiving it.
+ * <p>The rejection lets a dialer tell a wrong secret from a connection that merely broke.
  *
  * <p>A dialer with TLS responds to the challenge with a TLS handshake, and the exchange starts
- * again inside the TLS session. The first challenge stays in clear text because a dialer of release
- * 0.2.0 waits for it. An acceptor that requires TLS rejects a clear-text answer with {@code "TLS
- * REQUIRED"}.
+ * again inside the TLS session. The first challenge is in clear text, because the acceptor does not
+ * know yet whether the dialer has TLS. An acceptor that requires TLS rejects a clear-text answer
+ * with {@code "TLS REQUIRED"}.
  */
 public final class Handshake {
 

@@ -21,8 +21,6 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.WriteBufferWaterMark;
-import io.netty.channel.epoll.EpollChannelOption;
-import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import java.io.IOException;
@@ -344,19 +342,15 @@ public final class TcpBus implements Bus {
   }
 
   ChannelFuture connect(InetSocketAddress to, ChannelHandler handler) {
-    Bootstrap bootstrap =
+    ChannelFuture attempt =
         new Bootstrap()
             .group(loop)
             .channel(transport.channel())
             .option(ChannelOption.TCP_NODELAY, true)
             .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MS)
             .option(ChannelOption.WRITE_BUFFER_WATER_MARK, WATER_MARKS)
-            .handler(handler);
-    if (transport.channel() == EpollSocketChannel.class) {
-      // This replaces the receipts that a peer of an earlier release does not send.
-      bootstrap.option(EpollChannelOption.TCP_USER_TIMEOUT, STALL_TIMEOUT_MS);
-    }
-    ChannelFuture attempt = bootstrap.connect(to);
+            .handler(handler)
+            .connect(to);
     channels.add(attempt.channel());
     return attempt;
   }

@@ -38,17 +38,6 @@ public record CacheConfig(
         "the DEBUG command setting must be no, local or yes, not " + debugCommand);
   }
 
-  /** Creates a configuration in which an import fails on data that the cache cannot store. */
-  public CacheConfig(
-      Listeners listeners,
-      Memory memory,
-      Durability durability,
-      Optional<String> password,
-      String keyspaceEvents,
-      String debugCommand) {
-    this(listeners, memory, durability, password, keyspaceEvents, debugCommand, false);
-  }
-
   /** Creates a configuration with {@code DEBUG} disabled. */
   public CacheConfig(
       Listeners listeners,
@@ -56,7 +45,7 @@ public record CacheConfig(
       Durability durability,
       Optional<String> password,
       String keyspaceEvents) {
-    this(listeners, memory, durability, password, keyspaceEvents, "no");
+    this(listeners, memory, durability, password, keyspaceEvents, "no", false);
   }
 
   /**

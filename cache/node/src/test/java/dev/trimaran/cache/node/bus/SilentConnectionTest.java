@@ -56,7 +56,7 @@ class SilentConnectionTest implements TcpBus.Receiver {
   }
 
   @Test
-  void aDialerReplacesAConnectionOnlyAfterReceiptsHaveStopped() throws IOException {
+  void aDialerReplacesAConnectionWithoutReceipts() throws IOException {
     bus.limitStalls(20);
     try (var server = new ServerSocket(FreePorts.pick(), 1, InetAddress.getByName("127.0.0.1"))) {
       Runnable send =
@@ -71,10 +71,6 @@ class SilentConnectionTest implements TcpBus.Receiver {
         assertThat(handshake.verify(read(peer))).isEqualTo("node:1");
         write(peer, handshake.welcome());
         assertThat(read(peer)).isEqualTo(BusFrames.RECEIPT);
-        for (int i = 0; i < 50; i++) { // An earlier release never sends a receipt.
-          assertThat(read(peer)).isEqualTo(FRAME);
-        }
-        write(peer, BusFrames.RECEIPT);
         server.setSoTimeout((int) Await.TIMEOUT.toMillis());
         server.accept().close();
       }
@@ -94,7 +90,7 @@ class SilentConnectionTest implements TcpBus.Receiver {
         write(peer, FRAME);
         assertThat(frames.take()).isEqualTo(FRAME);
       }
-      assertThat(peer.getInputStream().available()).as("an earlier release would close").isZero();
+      assertThat(peer.getInputStream().available()).isZero();
       write(peer, BusFrames.RECEIPT);
       assertThat(read(peer)).isEqualTo(BusFrames.RECEIPT);
       assertThat(read(peer)).isEqualTo(BusFrames.RECEIPT);

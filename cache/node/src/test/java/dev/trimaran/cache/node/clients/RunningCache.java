@@ -1,5 +1,8 @@
 package dev.trimaran.cache.node.clients;
 
+import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.base.memory.MemoryPlan;
+import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.cache.node.CacheNode;
 import dev.trimaran.cache.node.model.CacheConfig;
@@ -12,6 +15,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A standalone cache node in this JVM, on a loopback port. */
@@ -24,7 +28,8 @@ public final class RunningCache implements AutoCloseable {
 
   private RunningCache(CacheConfig config, @Nullable Disk disk, long heapBytes) throws IOException {
     var outside = new CacheNode.Outside(new SystemClock(), new SystemRandomness(), disk);
-    node = CacheNode.start(config, outside, heapBytes);
+    var memory = new MemoryAccount(MemoryPlan.of(heapBytes, Set.of(Purpose.CACHE_DATA)));
+    node = CacheNode.start(config, outside, memory, null, new CacheNode.Encryption(null, null));
   }
 
   public static RunningCache start() throws IOException {

@@ -115,7 +115,8 @@ final class ClockJumpSimulationTest {
               SAVES,
               Optional.empty(),
               "",
-              "yes");
+              "yes",
+              false);
       var context =
           new EngineLoop.ProcessContext(
               world.clock(), world.randomness(), heap, SingleNode::failed, () -> {});

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.cache.cluster.table.ClusterBug;
-import dev.trimaran.cache.cluster.table.NodeFacts;
 import dev.trimaran.cache.cluster.table.RingRules;
 import dev.trimaran.simulation.Simulation;
 import java.time.Duration;
@@ -17,37 +16,40 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A cluster without a secret hashes its keys with a private seed, once all its nodes can. */
+/**
+ * A cluster without a secret hashes its keys with a private seed. Nodes with a secret derive their
+ * seed from the secret, so they stand in for nodes that still have the public seed.
+ */
 @Tag("slow")
 final class HashSeedTest {
 
   private static final List<String> NODES = List.of("n1", "n2", "n3");
-  private static final int EARLIER = NodeFacts.RELEASE_WITH_MARKED_CURSORS - 1;
+  private static final String SECRET = "secret";
   private static final List<String> KEYS =
       IntStream.range(0, 1500).mapToObj(number -> "k" + number).toList();
 
   @Test
   void eachNewClusterHasItsOwnSeed() {
-    assertThat(order(1, EARLIER)).isEqualTo(order(2, EARLIER));
-    assertThat(order(1, NodeFacts.RELEASE)).isNotEqualTo(order(2, NodeFacts.RELEASE));
+    assertThat(order(1, SECRET)).isEqualTo(order(2, SECRET));
+    assertThat(order(1, "")).isNotEqualTo(order(2, ""));
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 16})
-  void anUpgradedClusterChangesItsSeedNodeByNode(int shards) {
-    upgrade(shards, Set.of());
+  void aClusterChangesItsSeedNodeByNode(int shards) {
+    changeSeeds(shards, Set.of());
   }
 
   @Test
   void nodesMustNotCompareRangesOfDifferentSeeds() {
-    assertThatThrownBy(() -> upgrade(16, Set.of(ClusterBug.HASH_SEEDS_ASSUMED_EQUAL)))
+    assertThatThrownBy(() -> changeSeeds(16, Set.of(ClusterBug.HASH_SEEDS_ASSUMED_EQUAL)))
         .hasMessageContaining("replica");
   }
 
   /** Each restart needs a resync of a replica that has data, and happens during a scan. */
-  private static void upgrade(int shards, Set<ClusterBug> bugs) {
-    SimulatedCluster cluster = filled(1, EARLIER, shards, bugs);
-    List<String> restarts = List.of("n1", "n2", "n3", "n3", "n1", "n2");
+  private static void changeSeeds(int shards, Set<ClusterBug> bugs) {
+    SimulatedCluster cluster = filled(1, SECRET, shards, bugs);
+    List<String> restarts = List.of("n3", "n3", "n1", "n2");
     List<Long> privateSeeds = new ArrayList<>();
     for (String name : restarts) {
       SimulatedClient client = cluster.connect(name.equals("n1") ? "n2" : "n1");
@@ -58,7 +60,7 @@ final class HashSeedTest {
         cluster.ask(client, "SET " + KEYS.get(i) + " " + "v".repeat(1000));
       }
       cursor = scan(cluster, client, cursor, found);
-      cluster.releases.remove(name);
+      cluster.secrets.remove(name);
       cluster.start(name, 0);
       cluster.simulation.run(Duration.ofSeconds(3));
       cluster.settle();
@@ -69,14 +71,15 @@ final class HashSeedTest {
       privateSeeds.add(
           NODES.stream().filter(n -> cluster.cache(n).store.shards().hasPrivateSeed()).count());
     }
-    assertThat(privateSeeds).containsExactly(0L, 0L, 1L, 1L, 2L, 3L);
+    assertThat(privateSeeds).containsExactly(1L, 1L, 2L, 3L);
   }
 
-  private static SimulatedCluster filled(long seed, int release, int shards, Set<ClusterBug> bugs) {
+  private static SimulatedCluster filled(
+      long seed, String secret, int shards, Set<ClusterBug> bugs) {
     var rules = new RingRules(1, 1000, 64L << 20, /* backlogBytes= */ 512, bugs);
     var shape = new SimulatedCluster.Shape(shards, 3, true, 0, rules);
     var cluster = new SimulatedCluster(new Simulation(seed), shape, 0);
-    NODES.forEach(name -> cluster.releases.put(name, release));
+    NODES.forEach(name -> cluster.secrets.put(name, secret));
     NODES.forEach(name -> cluster.start(name, 0));
     cluster.simulation.run(Duration.ofSeconds(1));
     cluster.settle();
@@ -86,8 +89,8 @@ final class HashSeedTest {
     return cluster;
   }
 
-  private static String order(long seed, int release) {
-    SimulatedCluster cluster = filled(seed, release, 1, Set.of());
+  private static String order(long seed, String secret) {
+    SimulatedCluster cluster = filled(seed, secret, 1, Set.of());
     return cluster.ask(cluster.connect("n1"), "KEYS k1?");
   }
 

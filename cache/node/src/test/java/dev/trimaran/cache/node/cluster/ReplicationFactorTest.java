@@ -164,7 +164,7 @@ final class ReplicationFactorTest {
     assertThat(cluster.ask(cluster.connect("n1"), "DBSIZE")).isEqualTo("1050");
   }
 
-  /** Release 0.7.0 accepts this change, and data can also grow after the check. */
+  /** The command bypasses the memory check, as if the data had grown after that check. */
   @Test
   void aRaiseThatDoesNotFitLeavesShardsUnderReplicatedAndEvictsNothing() {
     SimulatedCluster cluster = withThreeLargeShards();

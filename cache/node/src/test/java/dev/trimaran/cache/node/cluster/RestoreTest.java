@@ -230,7 +230,8 @@ final class RestoreTest {
             Durability.NONE,
             Optional.empty(),
             "",
-            "yes");
+            "yes",
+            false);
     cluster.running.put(
         voter, new SimulatedCache(cluster, settings.withPartialRestore(true), config, 0));
   }

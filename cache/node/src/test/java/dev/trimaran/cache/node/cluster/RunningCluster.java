@@ -3,6 +3,9 @@ package dev.trimaran.cache.node.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.base.codec.DecodeException;
+import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.base.memory.MemoryPlan;
+import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.base.port.LinkFaults;
 import dev.trimaran.cache.cluster.NodeSettings;
 import dev.trimaran.cache.cluster.table.ClusterShape;
@@ -104,7 +107,8 @@ public final class RunningCluster implements AutoCloseable {
             durability,
             Optional.empty(),
             "",
-            "yes");
+            "yes",
+            false);
     FileDisk disk =
         directory == null ? null : FileDisk.open(directory.resolve("n" + number), "test");
     ClusterSetup setup =
@@ -119,8 +123,10 @@ public final class RunningCluster implements AutoCloseable {
         CacheNode.start(
             config,
             new CacheNode.Outside(new SystemClock(), new SystemRandomness(), disk),
-            Runtime.getRuntime().maxMemory(),
-            setup);
+            new MemoryAccount(
+                MemoryPlan.of(Runtime.getRuntime().maxMemory(), Set.of(Purpose.CACHE_DATA))),
+            setup,
+            new CacheNode.Encryption(null, null));
     running.put(number, new Running(node, disk));
     return node;
   }

@@ -98,7 +98,7 @@ final class SimulatedCache {
                 settings,
                 SimulatedSocket.address(CLUSTER_PORT),
                 SimulatedSocket.address(BUS_PORT),
-                "",
+                cluster.secrets.getOrDefault(name, ""),
                 settings.facts().voter() ? cluster.table.group(this) : null,
                 LinkFaults.NONE),
             receiver -> bus = new SimulatedBus(world.network(), loop, receiver));

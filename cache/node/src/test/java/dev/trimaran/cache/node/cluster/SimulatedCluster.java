@@ -150,8 +150,8 @@ final class SimulatedCluster {
   /** Heap sizes that override the default, by node name. They apply from the next start. */
   final Map<String, Long> heaps = new TreeMap<>();
 
-  /** Protocol versions that override the current one, by node name, from the next start. */
-  final Map<String, Integer> releases = new TreeMap<>();
+  /** Cluster secrets by node name, from the next start. The simulated bus does not check them. */
+  final Map<String, String> secrets = new TreeMap<>();
 
   /** Values of {@code min-copies} that override the shape's, by node name, from the next start. */
   final Map<String, Integer> minimums = new TreeMap<>();
@@ -223,10 +223,10 @@ final class SimulatedCluster {
    */
   void start(String name, long loadMs) {
     note("starts " + name);
-    int release = releases.getOrDefault(name, NodeFacts.RELEASE);
     NodeSettings settings =
         new NodeSettings(
-            new NodeFacts(name, name + ":1", name + ":2", name, "", 1, isVoter(name), release),
+            new NodeFacts(
+                name, name + ":1", name + ":2", name, "", 1, isVoter(name), NodeFacts.RELEASE),
             new ClusterShape(new Slots(shape.shards()), shape.copies(), voters),
             isVoter(name) ? List.of() : List.of("n1", "n2", "n3"),
             rules(name),
@@ -242,7 +242,8 @@ final class SimulatedCluster {
             shape.durability(),
             Optional.ofNullable(passwords.get(name)),
             "",
-            "yes");
+            "yes",
+            false);
     running.put(name, new SimulatedCache(this, settings, config, loadMs));
   }
 

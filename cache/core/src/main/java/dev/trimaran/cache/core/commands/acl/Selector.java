@@ -260,7 +260,7 @@ final class Selector {
       }
     }
     if (named.isEmpty() && UnsupportedCommands.contains(name)) {
-      return; // The rule is not listed, because earlier releases could not read it back.
+      return; // The rule has no effect, so it is not listed.
     }
     if (named.isEmpty() && !(name.startsWith("@") && Categories.ALL.contains(name.substring(1)))) {
       throw UNKNOWN_COMMAND;

@@ -149,7 +149,10 @@ final class Restore implements Handler {
             "ABSTTL".getBytes(US_ASCII)));
   }
 
-  /** Returns a payload that release 0.2.0 can read too, because replicas may run that release. */
+  /**
+   * Returns a payload that a replica of release 0.8.0 can read too. That release lacks newer
+   * encodings, such as compact hashes.
+   */
   private static byte[] journaledPayload(Call call, Object value) {
     Arguments args = call.arguments();
     RdbInput in = new RdbInput(args.array(), args.offset(3), args.length(3));

@@ -7,8 +7,8 @@ import dev.trimaran.cache.core.commands.spec.JournalBatch;
 import dev.trimaran.cache.core.store.packed.View;
 
 /**
- * Journals members as {@code ZADD} requests. The geo commands themselves are never journaled,
- * because a replica may run release 0.2.0, which does not have them.
+ * Journals members as {@code ZADD} requests. The geo commands themselves are never journaled, so a
+ * replica does not repeat their computation.
  */
 final class JournaledMembers {
 

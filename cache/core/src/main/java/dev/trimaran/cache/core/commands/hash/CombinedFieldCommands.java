@@ -14,8 +14,8 @@ import java.util.List;
 
 /**
  * Implements {@code HSETEX}, {@code HGETEX} and {@code HGETDEL}, which access fields and change
- * their TTLs or delete them in one step. Their changes are journaled as commands that release 0.2.0
- * has too, because a replica may run that release.
+ * their TTLs or delete them in one step. Their changes are journaled as the simpler hash commands
+ * that have the same effect.
  */
 final class CombinedFieldCommands {
 

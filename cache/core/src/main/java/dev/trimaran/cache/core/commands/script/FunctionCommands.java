@@ -235,7 +235,7 @@ final class FunctionCommands {
       policy = Libraries.Policy.REPLACE;
     }
     libraries.add(codes, policy, runner::loadTimer);
-    // The client's payload may have an RDB version that release 0.2.0 cannot read.
+    // The log gets the RDB version that the cache writes, whichever version the client has sent.
     RdbOutput payload = new RdbOutput();
     codes.forEach(payload::library);
     Arguments args = call.arguments();

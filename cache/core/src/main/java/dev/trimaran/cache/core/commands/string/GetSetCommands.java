@@ -227,7 +227,7 @@ final class GetSetCommands {
     call.reply().integer(1);
   }
 
-  /** Runs {@code MSETEX}. Each key is journaled as a {@code SET}, which release 0.2.0 has too. */
+  /** Runs {@code MSETEX}. Each key is journaled as a {@code SET}. */
   void setManyExpiring(Call call) {
     long keys = call.integer(1, BAD_KEY_COUNT);
     if (keys < 1 || keys > Integer.MAX_VALUE) {

@@ -14,7 +14,7 @@ public final class RdbVersion {
   /** The first version whose files end with a checksum. */
   public static final int FIRST_WITH_CHECKSUM = 5;
 
-  /** The version that the cache writes, and the highest that release 0.2.0 reads. */
+  /** The version that the cache writes. */
   public static final int REDIS_7_0 = 10;
 
   /** The highest version that both Redis and Valkey read. */

@@ -210,6 +210,9 @@ class DumpCommandsTest {
         .isTrue();
     assertThat(restore("k", "0", payload)).isEqualTo("+OK");
     assertThat(redis.run("HMGET k a b")).isEqualTo("*2 $1 x $1 7");
+    assertThat(redis.journal.getLast())
+        .as("a replica of release 0.8.0 needs a plain hash, whose type is 4")
+        .startsWith("RESTORE k 0 \4");
   }
 
   @ParameterizedTest
