@@ -7,6 +7,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.base.hosting.Release;
 import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.raft.client.members.AddMemberRequest;
 import dev.trimaran.raft.client.members.ClusterMember;
@@ -96,7 +97,9 @@ class MemberServiceTest {
       var promoteVoter = PromoteMemberRequest.newBuilder().setMember("n1").build();
       assertRejected(() -> open.promote(promoteVoter), "FAILED_PRECONDITION", "already a voter");
       assertRejected(() -> at(events).add(add("n2", unused)), "PERMISSION_DENIED");
-      assertThat(open.list(LIST).getMembersList()).hasSize(1);
+      assertThat(open.list(LIST).getMembersList())
+          .extracting(ClusterMember::getRelease)
+          .containsExactly(Release.version());
 
       Metadata admin = new Metadata();
       admin.put(

@@ -52,7 +52,7 @@ record SharedSetting(Setting setting, Rule rule, String value) {
     if (config.roles().contains(Role.KV)) {
       all.add(advisory(Setting.STORE_QUOTA_BYTES, config.store().quotaBytes()));
       all.add(advisory(Setting.STORE_AUTO_COMPACTION_RETENTION, retention(config)));
-      // These two policies report the same retention. Earlier releases report no mode.
+      // These two policies report the same retention.
       if (config.store().retention() instanceof HistoryRetention.ClusterDefault) {
         all.add(advisory(Setting.STORE_AUTO_COMPACTION_MODE, OFF));
       } else if (config.store().retention() instanceof HistoryRetention.All) {
@@ -92,7 +92,7 @@ record SharedSetting(Setting setting, Rule rule, String value) {
     return switch (config.store().retention()) {
       case HistoryRetention.Bounded(var period) -> "at most " + period.duration().toSeconds() + "s";
       case HistoryRetention.All ignored -> "0";
-      case HistoryRetention.ClusterDefault ignored -> "0"; // As an earlier release reports it.
+      case HistoryRetention.ClusterDefault ignored -> "0"; // As release 0.8.0 reports it.
       case HistoryRetention.WithinQuota ignored -> "0 in the mode bounded";
       case HistoryRetention.Revisions(long count) -> count + " revisions";
       case HistoryRetention.Period(Duration period) -> period.toSeconds() + "s";

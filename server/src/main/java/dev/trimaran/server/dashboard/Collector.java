@@ -182,7 +182,7 @@ final class Collector {
 
   /**
    * Returns a checkpoint (see {@link #feed}) as one line of JSON. The line has no {@code kind}
-   * field, so dashboards of older releases ignore it.
+   * field, unlike the lines of a trace.
    */
   private static String checkpoint(List<Source> sources) {
     Map<String, Contact> contacts = new HashMap<>();

@@ -26,9 +26,9 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Reads the requests in an HTTP body by the rules of etcd 3.4's gateway. Unknown fields and null
- * values are ignored, and a known field with an invalid value is an error. For compatibility with
- * Trimaran 0.2.0, this class also accepts a few unambiguous forms that etcd 3.4 rejects: URL-safe
- * or unpadded base64, integers written as {@code 60.0}, and booleans in quotes.
+ * values are ignored, and a known field with an invalid value is an error. This class also accepts
+ * a few unambiguous forms that etcd 3.4 rejects: URL-safe or unpadded base64, integers written as
+ * {@code 60.0}, and booleans in quotes.
  *
  * <p>Protobuf's {@code JsonFormat} cannot implement these rules. If it is configured to ignore
  * unknown fields, it also ignores unknown enum names, so a misspelled comparison would silently

@@ -55,7 +55,7 @@ record RunningPeers(NodeId survivor, MemberList list, Set<NodeId> running) {
           newest = peer.list().version() > newest.version() ? peer.list() : newest;
         }
       }
-      // A node of an earlier release reports no ID, so it counts as the member at its address.
+      // A node that rejects the question reports no ID, so it counts as the member at its address.
       for (ClusterMember member : newest.active()) {
         if (addresses(member).stream().anyMatch(answers.oldReleases()::contains)) {
           running.add(member.id());

@@ -10,8 +10,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A typed node's entry in the log. An entry without a time or an ID is just the encoded command, as
- * in earlier releases. FORMATS.md has the layout.
+ * A typed node's entry in the log. An entry without a time or an ID is just the encoded command.
+ * FORMATS.md has the layout.
  *
  * @param timeMs the proposer's {@link ClusterClock}, or 0 if the entry is just a command
  * @param firesTimers whether a {@link TimedMachine} wrote the entry

@@ -14,7 +14,7 @@ import java.util.Map;
 public final class OpenSegment implements Segment<RuntimeException> {
 
   /** The memory for each use of a tag: in the postings, in the journal, and in the new file. */
-  public static final int TAG_USE_BYTES = 8;
+  private static final int TAG_USE_BYTES = 8;
 
   /** The memory of a term apart from its name, including what sealing needs. */
   private static final int TERM_OVERHEAD_BYTES = 160;

@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * An active alarm. In commands and snapshots, the cause is an additional field of etcd's message,
- * which releases before 0.6.0 ignore. The cause therefore never decides the result of a command.
+ * which logs before release 0.6.0 lack. The cause never decides the result of a command.
  *
  * @param cause the quota in bytes that the member has reached, {@link #CLIENT} or {@link #UNKNOWN}
  */

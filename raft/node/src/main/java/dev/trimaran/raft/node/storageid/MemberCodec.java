@@ -26,8 +26,7 @@ import java.util.zip.CRC32C;
  * <p>Version 2 appends the term of the fence u64 (0 without a fence) and four sets: the voters,
  * outgoing voters and learners of the latest configuration, and the nodes that the fence rejects.
  * Each set is a count u64 followed by the node IDs. Version 2 is written only after the members
- * have changed. Release 0.2.0 takes the members from its flags, so it must not open such a
- * directory, but it can still open the directory of a group that has not changed.
+ * have changed.
  */
 final class MemberCodec {
 

@@ -19,10 +19,7 @@ final class Layout {
   static final long SEGMENT_MAGIC = 0x5452494d57414c31L; // "TRIMWAL1"
   static final int VERSION = 1;
 
-  /**
-   * The format version in the header of a rewritten segment. It differs from {@link #VERSION} so
-   * that older releases, which cannot read such a segment, reject it.
-   */
+  /** The format version in the header of a rewritten segment. */
   static final int REWRITTEN_VERSION = 2;
 
   // The batch header: the segment's random salt u64, sequence number u64, sequence number of the

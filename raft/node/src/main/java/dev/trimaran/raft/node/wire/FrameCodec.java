@@ -33,7 +33,7 @@ public final class FrameCodec {
   private static final int START_CHECK = 10;
   private static final int START_CHECK_REPLY = 11;
 
-  /** Replaces {@link #HANDSHAKE_RESPONSE} after a membership change; unknown to release 0.2.0. */
+  /** Replaces {@link #HANDSHAKE_RESPONSE} after a membership change. */
   private static final int CHANGED_HANDSHAKE_RESPONSE = 12;
 
   private static final int COUNT_OFFSET = 2;

@@ -11,8 +11,8 @@ import java.util.concurrent.CompletableFuture;
  * directory, because a member that replaces another in an old cluster starts empty too.
  *
  * <p>Every member publishes its name before it is ready, so a store is new while it has no names.
- * The record is the name of the member ID 0, which no member has. Earlier releases therefore
- * replicate it, keep it in their snapshots, and show it nowhere.
+ * The record is the name of the member ID 0, which no member has. It therefore needs no command or
+ * snapshot format of its own, and is shown nowhere.
  */
 public final class FoundingDefaults {
 

@@ -68,7 +68,8 @@ public final class ReleaseCheck {
     for (ClusterMember member : list.get().active()) {
       if (!supported.contains(member.id())
           && (mayStart.isDone() || running.contains(member.id()))) {
-        local.reportsClock(member.id()).thenAccept(hasTime -> answered(member, hasTime));
+        var unused =
+            local.reportsClock(member.id()).thenAccept(hasTime -> answered(member, hasTime));
       }
     }
     loop.schedule(mayStart.isDone() ? INTERVAL : START_INTERVAL, () -> probeMembers(running));
