@@ -1,5 +1,6 @@
 package dev.trimaran.cli.kv;
 
+import dev.trimaran.raft.client.etcd.CompactionRequest;
 import dev.trimaran.admin.connection.kv.EtcdCall;
 import dev.trimaran.admin.connection.kv.EtcdMessage;
 import dev.trimaran.cli.connection.ConnectionOptions;
@@ -34,15 +35,11 @@ public final class CompactCommand extends ConsoleCommand {
 
   @Override
   public void run() {
-    EtcdMessage response =
-        connection
-            .connect()
-            .execute(
-                EtcdCall.COMPACT,
-                new EtcdMessage().with("revision", revision).with("physical", physical));
+    var request = CompactionRequest.newBuilder().setRevision(revision).setPhysical(physical).build();
+    var response = connection.connect().execute(client -> client.compact(request));
     output()
         .result(
-            Map.of("header", Kvs.header(response), "compacted", revision),
+            Map.of("header", Kvs.header(response.getHeader()), "compacted", revision),
             "compacted revision " + revision);
   }
 }

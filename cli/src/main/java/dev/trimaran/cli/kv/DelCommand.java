@@ -19,7 +19,8 @@ public final class DelCommand extends ConsoleCommand {
 
   @Override
   public void run() {
-    EtcdMessage response = connection.connect().execute(EtcdCall.DELETE, options.request());
+    var request = options.request();
+    var response = connection.connect().execute(client -> client.delete(request));
     output().result(KvResponses.deleted(response), out -> KvResponses.printDeleted(out, response));
   }
 }

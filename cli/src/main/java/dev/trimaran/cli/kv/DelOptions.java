@@ -1,5 +1,6 @@
 package dev.trimaran.cli.kv;
 
+import dev.trimaran.raft.client.etcd.DeleteRangeRequest;
 import dev.trimaran.admin.connection.kv.EtcdMessage;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -14,10 +15,10 @@ final class DelOptions {
   @Option(names = "--prev-kv", description = "Also print the deleted keys and their values.")
   boolean previous;
 
-  EtcdMessage request() {
-    return new EtcdMessage()
-        .with("key", range.start())
-        .with("range_end", range.end())
-        .with("prev_kv", previous);
+  DeleteRangeRequest request() {
+    return DeleteRangeRequest.newBuilder()
+        .setKey(range.start())
+        .setRangeEnd(range.end())
+        .setPrevKv(previous).build();
   }
 }

@@ -1,5 +1,6 @@
 package dev.trimaran.cli.kv;
 
+import dev.trimaran.raft.client.etcd.RangeResponse;
 import dev.trimaran.admin.connection.kv.EtcdCall;
 import dev.trimaran.admin.connection.kv.EtcdMessage;
 import dev.trimaran.cli.connection.ConnectionOptions;
@@ -33,8 +34,9 @@ public final class GetCommand extends ConsoleCommand {
 
   @Override
   public void run() {
-    EtcdMessage response = connection.connect().execute(EtcdCall.RANGE, options.request());
-    if (options.range.isOneKey() && response.number("count") == 0 && !options.countOnly) {
+    var request = options.request();
+    RangeResponse response = connection.connect().execute(!options.serializable, client -> client.range(request));
+    if (options.range.isOneKey() && response.getCount() == 0 && !options.countOnly) {
       String key = String.valueOf(options.range.key);
       String hint =
           key.matches("(?s).*[/:.*]") ? "to read all keys with a prefix, add --prefix" : "";
@@ -43,13 +45,13 @@ public final class GetCommand extends ConsoleCommand {
     output().result(KvResponses.read(response), out -> print(out, response));
   }
 
-  private void print(PrintStream out, EtcdMessage response) {
+  private void print(PrintStream out, RangeResponse response) {
     if (options.countOnly) {
-      out.println(response.number("count"));
+      out.println(response.getCount());
     } else if (options.keysOnly) {
-      response.messages("kvs").forEach(kv -> Kvs.printLine(out, kv.bytes("key")));
+      response.getKvsList().forEach(kv -> Kvs.printLine(out, kv.getKey()));
     } else if (valuesOnly) {
-      response.messages("kvs").forEach(kv -> Kvs.printLine(out, kv.bytes("value")));
+      response.getKvsList().forEach(kv -> Kvs.printLine(out, kv.getValue()));
     } else {
       KvResponses.printRead(out, response);
     }

@@ -1,5 +1,8 @@
 package dev.trimaran.cli.kv;
 
+import dev.trimaran.raft.client.etcd.RangeRequest;
+import dev.trimaran.raft.client.etcd.RangeRequest.SortOrder;
+import dev.trimaran.raft.client.etcd.RangeRequest.SortTarget;
 import dev.trimaran.admin.connection.kv.EtcdMessage;
 import dev.trimaran.cli.model.Converters;
 import java.util.Locale;
@@ -14,16 +17,16 @@ final class GetOptions {
 
   /** The field by which results are sorted. */
   enum SortBy {
-    create("CREATE"),
-    key("KEY"),
-    modify("MOD"),
-    value("VALUE"),
-    version("VERSION");
+    create(SortTarget.CREATE),
+    key(SortTarget.KEY),
+    modify(SortTarget.MOD),
+    value(SortTarget.VALUE),
+    version(SortTarget.VERSION);
 
-    private final String protocolName;
+    private final SortTarget target;
 
-    SortBy(String protocolName) {
-      this.protocolName = protocolName;
+    SortBy(SortTarget target) {
+      this.target = target;
     }
   }
 
@@ -74,22 +77,22 @@ final class GetOptions {
               + " linearizable read.")
   boolean serializable;
 
-  EtcdMessage request() {
-    EtcdMessage request =
-        new EtcdMessage()
-            .with("key", range.start())
-            .with("range_end", range.end())
-            .with("limit", limit)
-            .with("revision", revision)
-            .with("keys_only", keysOnly)
-            .with("count_only", countOnly)
-            .with("serializable", serializable);
+  RangeRequest request() {
+    var request =
+        RangeRequest.newBuilder()
+            .setKey(range.start())
+            .setRangeEnd(range.end())
+            .setLimit(limit)
+            .setRevision(revision)
+            .setKeysOnly(keysOnly)
+            .setCountOnly(countOnly)
+            .setSerializable(serializable);
     if (sortBy != null) {
-      request.with("sort_target", sortBy.protocolName).with("sort_order", "ASCEND");
+      request.setSortTarget(sortBy.target).setSortOrder(SortOrder.ASCEND);
     }
     if (order != null) {
-      request.with("sort_order", order.name().toUpperCase(Locale.ROOT));
+      request.setSortOrder(order == Order.ascend ? SortOrder.ASCEND : SortOrder.DESCEND);
     }
-    return request;
+    return request.build();
   }
 }

@@ -1,5 +1,6 @@
 package dev.trimaran.cli.kv;
 
+import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.admin.connection.kv.EtcdCall;
 import dev.trimaran.admin.connection.kv.EtcdClient;
 import dev.trimaran.admin.connection.kv.EtcdMessage;
@@ -34,11 +35,9 @@ final class KeepAliveCommand extends ConsoleCommand {
   @Override
   public void run() throws InterruptedException {
     long lease = PutOptions.leaseId(id);
-    EtcdClient client = connection.connect().client();
-    EtcdMessage request = new EtcdMessage().with("ID", lease);
-    try {
+    try (KvClient client = connection.connect().openRequiringLeader()) {
       while (true) {
-        long ttl = client.call(EtcdCall.KEEP_ALIVE, request).number("TTL");
+        long ttl = KvClient.join(client.keepAlive(lease)).getTTL();
         if (ttl <= 0) {
           throw TrimaranException.wrongState(
               "NOT_FOUND",

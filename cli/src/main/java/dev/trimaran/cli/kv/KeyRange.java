@@ -1,5 +1,6 @@
 package dev.trimaran.cli.kv;
 
+import com.google.protobuf.ByteString;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.client.failure.TrimaranException;
@@ -15,7 +16,7 @@ import picocli.CommandLine.Parameters;
 final class KeyRange {
 
   /** The range end that etcd interprets as unbounded. */
-  private static final byte[] NO_END = {0};
+  private static final ByteString NO_END = ByteString.copyFrom(new byte[] {0});
 
   @Parameters(index = "0", paramLabel = "KEY", description = "Key, or the first key of a range.")
   String key = "";
@@ -36,27 +37,27 @@ final class KeyRange {
   boolean fromKey;
 
   /** Returns the first key of the range, or the smallest possible key if the range has no start. */
-  byte[] start() {
+  ByteString start() {
     boolean all = key.isEmpty() && (prefix || fromKey);
-    return all ? NO_END : key.getBytes(UTF_8);
+    return all ? NO_END : ByteString.copyFromUtf8(key);
   }
 
   /**
    * Returns the protocol's {@code range_end}: empty for a single key, and a zero byte for an
    * unbounded range.
    */
-  byte[] end() {
+  ByteString end() {
     if ((prefix ? 1 : 0) + (fromKey ? 1 : 0) + (rangeEnd != null ? 1 : 0) > 1) {
       throw TrimaranException.usage(
           "--prefix, --from-key and RANGE_END cannot be combined", "specify only one of them");
     }
     if (rangeEnd != null) {
-      return rangeEnd.getBytes(UTF_8);
+      return ByteString.copyFromUtf8(rangeEnd);
     }
     if (fromKey || prefix && key.isEmpty()) {
       return NO_END;
     }
-    return prefix ? afterPrefix(key.getBytes(UTF_8)) : new byte[0];
+    return prefix ? afterPrefix(start()) : ByteString.EMPTY;
   }
 
   boolean isOneKey() {
@@ -64,12 +65,12 @@ final class KeyRange {
   }
 
   /** Returns the smallest key that is greater than every key with the prefix. */
-  static byte[] afterPrefix(byte[] prefix) {
-    byte[] end = prefix.clone();
+  static ByteString afterPrefix(ByteString prefix) {
+    byte[] end = prefix.toByteArray();
     for (int i = end.length - 1; i >= 0; i--) {
       if (end[i] != (byte) 0xff) {
         end[i]++;
-        return Arrays.copyOf(end, i + 1);
+        return ByteString.copyFrom(end, 0, i + 1);
       }
     }
     return NO_END;

@@ -1,5 +1,10 @@
 package dev.trimaran.cli.kv;
 
+import dev.trimaran.raft.client.etcd.RangeResponse;
+import dev.trimaran.raft.client.etcd.PutResponse;
+import dev.trimaran.raft.client.etcd.DeleteRangeResponse;
+import dev.trimaran.raft.client.etcd.TxnResponse;
+import dev.trimaran.raft.client.etcd.ResponseOp;
 import dev.trimaran.admin.connection.kv.EtcdMessage;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
@@ -10,79 +15,79 @@ final class KvResponses {
 
   private KvResponses() {}
 
-  static Map<String, Object> read(EtcdMessage response) {
+  static Map<String, Object> read(RangeResponse response) {
     Map<String, Object> data = new LinkedHashMap<>();
-    data.put("header", Kvs.header(response));
-    data.put("kvs", Kvs.data(response.messages("kvs")));
-    data.put("more", response.flag("more"));
-    data.put("count", response.number("count"));
+    data.put("header", Kvs.header(response.getHeader()));
+    data.put("kvs", Kvs.data(response.getKvsList()));
+    data.put("more", response.getMore());
+    data.put("count", response.getCount());
     return data;
   }
 
-  static void printRead(PrintStream out, EtcdMessage response) {
-    response.messages("kvs").forEach(kv -> Kvs.print(out, kv));
+  static void printRead(PrintStream out, RangeResponse response) {
+    response.getKvsList().forEach(kv -> Kvs.print(out, kv));
   }
 
-  static Map<String, Object> put(EtcdMessage response) {
+  static Map<String, Object> put(PutResponse response) {
     Map<String, Object> data = new LinkedHashMap<>();
-    data.put("header", Kvs.header(response));
-    if (response.has("prev_kv")) {
-      data.put("prev_kv", Kvs.data(response.message("prev_kv")));
+    data.put("header", Kvs.header(response.getHeader()));
+    if (response.hasPrevKv()) {
+      data.put("prev_kv", Kvs.data(response.getPrevKv()));
     }
     return data;
   }
 
-  static void printPut(PrintStream out, EtcdMessage response) {
+  static void printPut(PrintStream out, PutResponse response) {
     out.println("OK");
-    if (response.has("prev_kv")) {
-      Kvs.print(out, response.message("prev_kv"));
+    if (response.hasPrevKv()) {
+      Kvs.print(out, response.getPrevKv());
     }
   }
 
-  static Map<String, Object> deleted(EtcdMessage response) {
+  static Map<String, Object> deleted(DeleteRangeResponse response) {
     Map<String, Object> data = new LinkedHashMap<>();
-    data.put("header", Kvs.header(response));
-    data.put("deleted", response.number("deleted"));
-    if (!response.messages("prev_kvs").isEmpty()) {
-      data.put("prev_kvs", Kvs.data(response.messages("prev_kvs")));
+    data.put("header", Kvs.header(response.getHeader()));
+    data.put("deleted", response.getDeleted());
+    if (!response.getPrevKvsList().isEmpty()) {
+      data.put("prev_kvs", Kvs.data(response.getPrevKvsList()));
     }
     return data;
   }
 
-  static void printDeleted(PrintStream out, EtcdMessage response) {
-    out.println(response.number("deleted"));
-    response.messages("prev_kvs").forEach(kv -> Kvs.print(out, kv));
+  static void printDeleted(PrintStream out, DeleteRangeResponse response) {
+    out.println(response.getDeleted());
+    response.getPrevKvsList().forEach(kv -> Kvs.print(out, kv));
   }
 
-  static Map<String, Object> txn(EtcdMessage response) {
+  static Map<String, Object> txn(TxnResponse response) {
     Map<String, Object> data = new LinkedHashMap<>();
-    data.put("header", Kvs.header(response));
-    data.put("succeeded", response.flag("succeeded"));
+    data.put("header", Kvs.header(response.getHeader()));
+    data.put("succeeded", response.getSucceeded());
     data.put(
-        "responses", response.messages("responses").stream().map(KvResponses::operation).toList());
+        "responses", response.getResponsesList().stream().map(KvResponses::operation).toList());
     return data;
   }
 
-  private static Map<String, Object> operation(EtcdMessage response) {
-    if (response.has("response_range")) {
-      return Map.of("range", read(response.message("response_range")));
-    } else if (response.has("response_put")) {
-      return Map.of("put", put(response.message("response_put")));
+  private static Map<String, Object> operation(ResponseOp response) {
+    if (response.hasResponseRange()) {
+      return Map.of("range", read(response.getResponseRange()));
+    } else if (response.hasResponsePut()) {
+      return Map.of("put", put(response.getResponsePut()));
     } else {
-      return Map.of("delete", deleted(response.message("response_delete_range")));
+      return Map.of("delete", deleted(response.getResponseDeleteRange()));
     }
   }
 
-  static void printTxn(PrintStream out, EtcdMessage response) {
-    out.println(response.flag("succeeded") ? "SUCCESS" : "FAILURE");
-    for (EtcdMessage operation : response.messages("responses")) {
+  static void printTxn(PrintStream out, TxnResponse response) {
+    out.println(response.getSucceeded() ? "SUCCESS" : "FAILURE");
+    for (ResponseOp operation : response.getResponsesList()) {
       out.println();
-      if (operation.has("response_range")) {
-        printRead(out, operation.message("response_range"));
-      } else if (operation.has("response_put")) {
-        printPut(out, operation.message("response_put"));
+      if (operation.hasResponseRange()) {
+        printRead(out, operation.getResponseRange());
+      } else if (operation.hasResponsePut()) {
+        printPut(out, operation.getResponsePut());
       } else {
-        printDeleted(out, operation.message("response_delete_range"));
+        printDeleted(out, operation.getResponseDeleteRange());
       }
     }
   }

@@ -1,5 +1,8 @@
 package dev.trimaran.cli.kv;
 
+import dev.trimaran.raft.client.mvcc.KeyValue;
+import com.google.protobuf.ByteString;
+import dev.trimaran.raft.client.etcd.ResponseHeader;
 import dev.trimaran.admin.connection.kv.EtcdMessage;
 import dev.trimaran.cli.output.Output;
 import java.io.PrintStream;
@@ -13,13 +16,12 @@ final class Kvs {
   private Kvs() {}
 
   /** Returns the fields of a response header. */
-  static Map<String, Object> header(EtcdMessage response) {
-    EtcdMessage header = response.message("header");
+  static Map<String, Object> header(ResponseHeader header) {
     Map<String, Object> data = new LinkedHashMap<>();
-    data.put("cluster_id", Long.toHexString(header.number("cluster_id")));
-    data.put("member_id", Long.toHexString(header.number("member_id")));
-    data.put("revision", header.number("revision"));
-    data.put("raft_term", header.number("raft_term"));
+    data.put("cluster_id", Long.toHexString(header.getClusterId()));
+    data.put("member_id", Long.toHexString(header.getMemberId()));
+    data.put("revision", header.getRevision());
+    data.put("raft_term", header.getRaftTerm());
     return data;
   }
 
@@ -27,31 +29,31 @@ final class Kvs {
    * Returns the fields of a key-value pair. A key or value that is not valid UTF-8 is returned as
    * {@code key_base64} or {@code value_base64}.
    */
-  static Map<String, Object> data(EtcdMessage kv) {
+  static Map<String, Object> data(KeyValue kv) {
     Map<String, Object> data = new LinkedHashMap<>();
-    data.putAll(Output.field("key", kv.bytes("key")));
-    data.putAll(Output.field("value", kv.bytes("value")));
-    data.put("create_revision", kv.number("create_revision"));
-    data.put("mod_revision", kv.number("mod_revision"));
-    data.put("version", kv.number("version"));
-    if (kv.number("lease") != 0) {
-      data.put("lease", Long.toHexString(kv.number("lease")));
+    data.putAll(Output.field("key", kv.getKey().toByteArray()));
+    data.putAll(Output.field("value", kv.getValue().toByteArray()));
+    data.put("create_revision", kv.getCreateRevision());
+    data.put("mod_revision", kv.getModRevision());
+    data.put("version", kv.getVersion());
+    if (kv.getLease() != 0) {
+      data.put("lease", Long.toHexString(kv.getLease()));
     }
     return data;
   }
 
-  static List<Map<String, Object>> data(List<EtcdMessage> kvs) {
+  static List<Map<String, Object>> data(List<KeyValue> kvs) {
     return kvs.stream().map(Kvs::data).toList();
   }
 
   /** Prints the raw bytes of the key on one line and of the value on the next. */
-  static void print(PrintStream out, EtcdMessage kv) {
-    printLine(out, kv.bytes("key"));
-    printLine(out, kv.bytes("value"));
+  static void print(PrintStream out, KeyValue kv) {
+    printLine(out, kv.getKey());
+    printLine(out, kv.getValue());
   }
 
-  static void printLine(PrintStream out, byte[] line) {
-    out.writeBytes(line);
+  static void printLine(PrintStream out, ByteString line) {
+    out.writeBytes(line.toByteArray());
     out.println();
   }
 }

@@ -1,5 +1,11 @@
 package dev.trimaran.cli.kv;
 
+import com.google.protobuf.ByteString;
+import dev.trimaran.raft.client.KvClient;
+import dev.trimaran.raft.client.etcd.LeaseGrantRequest;
+import dev.trimaran.raft.client.etcd.LeaseRevokeRequest;
+import dev.trimaran.raft.client.etcd.LeaseTimeToLiveRequest;
+import dev.trimaran.raft.client.etcd.LeaseTimeToLiveResponse;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.admin.connection.kv.EtcdCall;
@@ -50,11 +56,11 @@ abstract sealed class LeaseSubcommand extends ConsoleCommand {
 
     @Override
     public void run() {
-      EtcdMessage response =
-          connection.connect().execute(EtcdCall.LEASE_GRANT, new EtcdMessage().with("TTL", ttl));
-      long id = response.number("ID");
+      var request = LeaseGrantRequest.newBuilder().setTTL(ttl).build();
+      var response = connection.connect().execute(client -> client.leaseGrant(request));
+      long id = response.getID();
       Map<String, Object> data = data(id);
-      data.put("ttl_seconds", response.number("TTL"));
+      data.put("ttl_seconds", response.getTTL());
       output()
           .result(
               data,
@@ -62,7 +68,7 @@ abstract sealed class LeaseSubcommand extends ConsoleCommand {
                   Locale.ROOT,
                   "lease %s granted with TTL(%ds)",
                   formatId(id),
-                  response.number("TTL")));
+                  response.getTTL()));
     }
   }
 
@@ -79,7 +85,8 @@ abstract sealed class LeaseSubcommand extends ConsoleCommand {
     @Override
     public void run() {
       long lease = PutOptions.leaseId(id);
-      connection.connect().execute(EtcdCall.LEASE_REVOKE, new EtcdMessage().with("ID", lease));
+      var request = LeaseRevokeRequest.newBuilder().setID(lease).build();
+      connection.connect().execute(client -> client.leaseRevoke(request));
       output().result(data(lease), "lease " + formatId(lease) + " revoked");
     }
   }
@@ -100,24 +107,20 @@ abstract sealed class LeaseSubcommand extends ConsoleCommand {
     @Override
     public void run() {
       long lease = PutOptions.leaseId(id);
-      EtcdMessage response =
-          connection
-              .connect()
-              .execute(
-                  EtcdCall.LEASE_TIME_TO_LIVE,
-                  new EtcdMessage().with("ID", lease).with("keys", keys));
-      if (response.number("TTL") < 0 && response.number("grantedTTL") == 0) {
+      var request = LeaseTimeToLiveRequest.newBuilder().setID(lease).setKeys(keys).build();
+      var response = connection.connect().execute(client -> client.leaseTimeToLive(request));
+      if (response.getTTL() < 0 && response.getGrantedTTL() == 0) {
         throw TrimaranException.wrongState(
             "NOT_FOUND",
             "lease " + formatId(lease) + " has expired, was revoked or never existed",
             "trimaran kv lease list");
       }
       Map<String, Object> data = data(lease);
-      data.put("ttl_seconds", response.number("TTL"));
-      data.put("granted_ttl_seconds", response.number("grantedTTL"));
+      data.put("ttl_seconds", response.getTTL());
+      data.put("granted_ttl_seconds", response.getGrantedTTL());
       List<String> attached =
-          response.texts("keys").stream()
-              .map(key -> new String(Base64.getDecoder().decode(key), UTF_8))
+          response.getKeysList().stream()
+              .map(ByteString::toStringUtf8)
               .toList();
       if (keys) {
         data.put("keys", attached);
@@ -125,8 +128,8 @@ abstract sealed class LeaseSubcommand extends ConsoleCommand {
       output().result(data, line(lease, response, attached));
     }
 
-    private String line(long lease, EtcdMessage response, List<String> attached) {
-      if (response.number("TTL") < 0) {
+    private String line(long lease, LeaseTimeToLiveResponse response, List<String> attached) {
+      if (response.getTTL() < 0) {
         return "lease " + formatId(lease) + " already expired";
       }
       String line =
@@ -134,8 +137,8 @@ abstract sealed class LeaseSubcommand extends ConsoleCommand {
               Locale.ROOT,
               "lease %s granted with TTL(%ds), remaining(%ds)",
               formatId(lease),
-              response.number("grantedTTL"),
-              response.number("TTL"));
+              response.getGrantedTTL(),
+              response.getTTL());
       return keys ? line + ", attached keys(" + String.join(" ", attached) + ")" : line;
     }
   }
@@ -152,10 +155,10 @@ abstract sealed class LeaseSubcommand extends ConsoleCommand {
       List<String> ids =
           connection
               .connect()
-              .execute(EtcdCall.LEASES, new EtcdMessage())
-              .messages("leases")
+              .execute(KvClient::leases)
+              .getLeasesList()
               .stream()
-              .map(lease -> formatId(lease.number("ID")))
+              .map(lease -> formatId(lease.getID()))
               .toList();
       output().result(Map.of("leases", ids), out -> ids.forEach(out::println));
     }

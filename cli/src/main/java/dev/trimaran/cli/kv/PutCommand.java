@@ -28,8 +28,8 @@ public final class PutCommand extends ConsoleCommand {
 
   @Override
   public void run() {
-    EtcdMessage response =
-        connection.connect().execute(EtcdCall.PUT, options.request(this::standardInput));
+    var request = options.request(this::standardInput);
+    var response = connection.connect().execute(client -> client.put(request));
     output().result(KvResponses.put(response), out -> KvResponses.printPut(out, response));
   }
 

@@ -1,5 +1,7 @@
 package dev.trimaran.cli.kv;
 
+import com.google.protobuf.ByteString;
+import dev.trimaran.raft.client.etcd.PutRequest;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.admin.connection.kv.EtcdMessage;
@@ -47,7 +49,7 @@ final class PutOptions {
    *
    * @param standardInput supplies the value if the command line has none
    */
-  EtcdMessage request(Supplier<byte[]> standardInput) {
+  PutRequest request(Supplier<byte[]> standardInput) {
     byte[] bytes;
     if (ignoreValue) {
       if (value != null) {
@@ -62,13 +64,13 @@ final class PutOptions {
     } else {
       bytes = standardInput.get();
     }
-    return new EtcdMessage()
-        .with("key", key.getBytes(UTF_8))
-        .with("value", bytes)
-        .with("lease", leaseId(lease))
-        .with("prev_kv", previous)
-        .with("ignore_value", ignoreValue)
-        .with("ignore_lease", ignoreLease);
+    return PutRequest.newBuilder()
+        .setKey(ByteString.copyFromUtf8(key))
+        .setValue(ByteString.copyFrom(bytes))
+        .setLease(leaseId(lease))
+        .setPrevKv(previous)
+        .setIgnoreValue(ignoreValue)
+        .setIgnoreLease(ignoreLease).build();
   }
 
   /** Parses a hexadecimal lease ID, as printed by etcdctl. */

@@ -1,5 +1,7 @@
 package dev.trimaran.cli.kv;
 
+import dev.trimaran.raft.client.etcd.TxnRequest;
+import java.util.stream.Stream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.admin.connection.kv.EtcdCall;
@@ -81,12 +83,16 @@ public final class TxnCommand extends ConsoleCommand {
           "the transaction is empty: standard input has no comparison and no operation",
           "specify --if, --then and --else, or check the input");
     }
-    EtcdMessage request =
-        new EtcdMessage()
-            .with("compare", compares.stream().map(TxnText::compare).toList())
-            .with("success", success.stream().map(TxnText::operation).toList())
-            .with("failure", failure.stream().map(TxnText::operation).toList());
-    EtcdMessage response = connection.connect().execute(EtcdCall.TXN, request);
+    TxnRequest request =
+        TxnRequest.newBuilder()
+            .addAllCompare(compares.stream().map(TxnText::compare).toList())
+            .addAllSuccess(success.stream().map(TxnText::operation).toList())
+            .addAllFailure(failure.stream().map(TxnText::operation).toList())
+            .build();
+    boolean needsLeader =
+        Stream.concat(request.getSuccessList().stream(), request.getFailureList().stream())
+            .anyMatch(operation -> !operation.getRequestRange().getSerializable());
+    var response = connection.connect().execute(needsLeader, client -> client.txn(request));
     output().result(KvResponses.txn(response), out -> KvResponses.printTxn(out, response));
   }
 

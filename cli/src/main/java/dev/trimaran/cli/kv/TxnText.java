@@ -1,5 +1,10 @@
 package dev.trimaran.cli.kv;
 
+import com.google.protobuf.ByteString;
+import dev.trimaran.raft.client.etcd.Compare;
+import dev.trimaran.raft.client.etcd.RequestOp;
+import dev.trimaran.raft.client.etcd.Compare.CompareTarget;
+import dev.trimaran.raft.client.etcd.Compare.CompareResult;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.admin.connection.kv.EtcdMessage;
@@ -29,58 +34,55 @@ final class TxnText {
 
   private TxnText() {}
 
-  static EtcdMessage compare(String line) {
+  static Compare compare(String line) {
     Matcher matcher = COMPARE.matcher(line);
     if (!matcher.matches()) {
       throw syntaxError(
           "'" + line.strip() + "' is not a valid comparison; quote values that contain spaces");
     }
-    EtcdMessage compare =
-        new EtcdMessage()
-            .with("key", operand(matcher.group("key")).getBytes(UTF_8))
-            .with("result", result(matcher.group("sign")));
+    Compare.Builder compare = Compare.newBuilder()
+            .setKey(ByteString.copyFromUtf8(operand(matcher.group("key"))))
+            .setResult(result(matcher.group("sign")));
     String operand = operand(matcher.group("operand"));
     return switch (matcher.group("target")) {
-      case "ver", "version" -> compare.with("target", "VERSION").with("version", number(operand));
+      case "ver", "version" -> compare.setTarget(CompareTarget.VERSION).setVersion(number(operand)).build();
       case "c", "create" ->
-          compare.with("target", "CREATE").with("create_revision", number(operand));
-      case "m", "mod" -> compare.with("target", "MOD").with("mod_revision", number(operand));
-      case "val", "value" -> compare.with("target", "VALUE").with("value", operand.getBytes(UTF_8));
-      case "lease" -> compare.with("target", "LEASE").with("lease", PutOptions.leaseId(operand));
+          compare.setTarget(CompareTarget.CREATE).setCreateRevision(number(operand)).build();
+      case "m", "mod" -> compare.setTarget(CompareTarget.MOD).setModRevision(number(operand)).build();
+      case "val", "value" -> compare.setTarget(CompareTarget.VALUE).setValue(ByteString.copyFromUtf8(operand)).build();
+      case "lease" -> compare.setTarget(CompareTarget.LEASE).setLease(PutOptions.leaseId(operand)).build();
       default ->
           throw syntaxError(
               "'" + matcher.group("target") + "' is not a field that can be compared");
     };
   }
 
-  private static String result(String sign) {
+  private static CompareResult result(String sign) {
     return switch (sign) {
-      case "=", "==" -> "EQUAL";
-      case "!=" -> "NOT_EQUAL";
-      case "<" -> "LESS";
-      case ">" -> "GREATER";
+      case "=", "==" -> CompareResult.EQUAL;
+      case "!=" -> CompareResult.NOT_EQUAL;
+      case "<" -> CompareResult.LESS;
+      case ">" -> CompareResult.GREATER;
       default -> throw syntaxError("'" + sign + "' is not a comparison operator");
     };
   }
 
-  static EtcdMessage operation(String line) {
+  static RequestOp operation(String line) {
     List<String> words = ShellWords.split(line);
     if (words.isEmpty()) {
       throw syntaxError("an operation is empty");
     }
     String[] rest = words.subList(1, words.size()).toArray(String[]::new);
-    EtcdMessage operation = new EtcdMessage();
+    RequestOp.Builder operation = RequestOp.newBuilder();
     return switch (words.getFirst()) {
       case "put" ->
-          operation.with(
-              "request_put",
-              parse(new PutOptions(), rest, line)
+          operation.setRequestPut(parse(new PutOptions(), rest, line)
                   .request(() -> {
                     throw syntaxError("'" + line.strip() + "' has no value");
-                  }));
-      case "get" -> operation.with("request_range", parse(new GetOptions(), rest, line).request());
+                  })).build();
+      case "get" -> operation.setRequestRange(parse(new GetOptions(), rest, line).request()).build();
       case "del" ->
-          operation.with("request_delete_range", parse(new DelOptions(), rest, line).request());
+          operation.setRequestDeleteRange(parse(new DelOptions(), rest, line).request()).build();
       default -> throw syntaxError("'" + words.getFirst() + "' is not a transaction operation");
     };
   }

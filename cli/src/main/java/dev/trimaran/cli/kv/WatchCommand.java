@@ -66,8 +66,8 @@ public final class WatchCommand extends ConsoleCommand {
   public void run() {
     WatchCreateRequest request =
         WatchCreateRequest.newBuilder()
-            .setKey(ByteString.copyFrom(range.start()))
-            .setRangeEnd(ByteString.copyFrom(range.end()))
+            .setKey(range.start())
+            .setRangeEnd(range.end())
             .setStartRevision(revision)
             .setPrevKv(previous)
             .build();
@@ -123,9 +123,9 @@ public final class WatchCommand extends ConsoleCommand {
   private static Map<String, Object> data(Event event) {
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("type", event.getType().name());
-    data.put("kv", Kvs.data(message(event.getKv())));
+    data.put("kv", Kvs.data(event.getKv()));
     if (event.hasPrevKv()) {
-      data.put("prev_kv", Kvs.data(message(event.getPrevKv())));
+      data.put("prev_kv", Kvs.data(event.getPrevKv()));
     }
     return data;
   }
@@ -133,18 +133,8 @@ public final class WatchCommand extends ConsoleCommand {
   private static void print(PrintStream out, Event event) {
     out.println(event.getType().name());
     if (event.hasPrevKv()) {
-      Kvs.print(out, message(event.getPrevKv()));
+      Kvs.print(out, event.getPrevKv());
     }
-    Kvs.print(out, message(event.getKv()));
-  }
-
-  private static EtcdMessage message(KeyValue kv) {
-    return new EtcdMessage()
-        .with("key", kv.getKey().toByteArray())
-        .with("value", kv.getValue().toByteArray())
-        .with("create_revision", kv.getCreateRevision())
-        .with("mod_revision", kv.getModRevision())
-        .with("version", kv.getVersion())
-        .with("lease", kv.getLease());
+    Kvs.print(out, event.getKv());
   }
 }

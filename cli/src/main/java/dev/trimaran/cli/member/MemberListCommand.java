@@ -1,5 +1,6 @@
 package dev.trimaran.cli.member;
 
+import dev.trimaran.raft.client.KvClient;
 import static dev.trimaran.cli.output.Table.orDash;
 
 import dev.trimaran.admin.connection.kv.EtcdCall;
@@ -66,17 +67,17 @@ final class MemberListCommand extends ConsoleCommand {
             });
   }
 
-  /** Lists the members of etcd or of an earlier release, which have only etcd's member API. */
+  /** Lists the members of etcd, which lacks the member service. */
   private void printEtcdMembers() {
     List<ClusterMember> members =
-        options.connect().execute(EtcdCall.MEMBERS, new EtcdMessage()).messages("members").stream()
+        options.connect().execute(false, KvClient::members).getMembersList().stream()
             .map(member ->
                 ClusterMember.newBuilder()
-                    .setId(member.number("ID"))
-                    .setName(member.text("name"))
-                    .addAllPeerUrls(member.texts("peerURLs"))
-                    .addAllClientUrls(member.texts("clientURLs"))
-                    .setState(member.flag("isLearner") ? MemberState.LEARNER : MemberState.VOTER)
+                    .setId(member.getID())
+                    .setName(member.getName())
+                    .addAllPeerUrls(member.getPeerURLsList())
+                    .addAllClientUrls(member.getClientURLsList())
+                    .setState(member.getIsLearner() ? MemberState.LEARNER : MemberState.VOTER)
                     .build())
             .toList();
     output()
@@ -85,7 +86,7 @@ final class MemberListCommand extends ConsoleCommand {
             table(members)::print);
   }
 
-  /** The first five columns are those of earlier releases, because scripts may select them. */
+  /** The first five columns keep their places, because scripts may select them. */
   private static Table table(List<ClusterMember> members) {
     Table table =
         new Table(

@@ -1,5 +1,7 @@
 package dev.trimaran.cli.status;
 
+import dev.trimaran.raft.client.KvClient;
+import dev.trimaran.client.transport.ClientConfigs;
 import dev.trimaran.admin.connection.kv.EndpointStatus;
 import dev.trimaran.admin.connection.kv.EtcdCall;
 import dev.trimaran.admin.connection.kv.EtcdClient;
@@ -58,13 +60,14 @@ record OtherMembers(Map<Long, Member> all, List<Member> members) {
     if (reachable.isEmpty()) {
       return NONE;
     }
-    var client =
-        new EtcdClient(
-            KvClientConfig.of(reachable).withTimeout(timeout).withoutWaiting(), credentials);
+    var config = KvClientConfig.of(reachable).withTimeout(timeout).withoutWaiting();
     Map<Long, Member> all = new LinkedHashMap<>();
-    for (EtcdMessage member :
-        client.call(EtcdCall.MEMBERS, new EtcdMessage()).messages("members")) {
-      all.put(member.number("ID"), new Member(label(member), address(member)));
+    try (KvClient client = ClientConfigs.kvClient(config, credentials)) {
+      for (var member : KvClient.join(client.members()).getMembersList()) {
+        // A member that has never started has no name.
+        String name = member.getName().isEmpty() ? Long.toHexString(member.getID()) : member.getName();
+        all.put(member.getID(), new Member(name, address(member.getClientURLsList())));
+      }
     }
     return new OtherMembers(
         all,
@@ -84,15 +87,9 @@ record OtherMembers(Map<Long, Member> all, List<Member> members) {
     return member.map(Member::name);
   }
 
-  /** Returns the member's name, or its ID if the member has never started and so has no name. */
-  private static String label(EtcdMessage member) {
-    String name = member.text("name");
-    return name.isEmpty() ? Long.toHexString(member.number("ID")) : name;
-  }
-
-  private static String address(EtcdMessage member) {
+  private static String address(List<String> urls) {
     try {
-      return Endpoints.parse(Service.KV, String.join(",", member.texts("clientURLs")))
+      return Endpoints.parse(Service.KV, String.join(",", urls))
           .addresses()
           .getFirst();
     } catch (TrimaranException ignored) {

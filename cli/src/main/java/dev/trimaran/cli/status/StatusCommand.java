@@ -1,5 +1,6 @@
 package dev.trimaran.cli.status;
 
+import dev.trimaran.raft.client.etcd.StatusResponse;
 import dev.trimaran.admin.connection.kv.EndpointStatus;
 import dev.trimaran.admin.connection.kv.EtcdMessage;
 import dev.trimaran.admin.text.ByteSize;
@@ -211,23 +212,23 @@ public final class StatusCommand extends ConsoleCommand implements IExitCodeGene
   }
 
   private static void describe(Map<String, Object> node, EndpointStatus.Answer answer) {
-    EtcdMessage status = answer.status();
+    StatusResponse status = answer.status();
     node.put("id", Long.toHexString(answer.member()));
-    node.put("version", status.text("version"));
-    node.put("db_size_bytes", status.number("dbSize"));
+    node.put("version", status.getVersion());
+    node.put("db_size_bytes", status.getDbSize());
     node.put("is_leader", answer.isLeader());
-    node.put("is_learner", status.flag("isLearner"));
-    node.put("raft_term", status.number("raftTerm"));
-    node.put("raft_index", status.number("raftIndex"));
-    node.put("raft_applied_index", status.number("raftAppliedIndex"));
-    node.put("errors", status.texts("errors"));
+    node.put("is_learner", status.getIsLearner());
+    node.put("raft_term", status.getRaftTerm());
+    node.put("raft_index", status.getRaftIndex());
+    node.put("raft_applied_index", status.getRaftAppliedIndex());
+    node.put("errors", status.getErrorsList());
   }
 
   private static String leaderColumn(EndpointStatus.Answer answer) {
     if (answer.isLeader()) {
       return "yes";
     }
-    return answer.status().flag("isLearner") ? "learner" : "no";
+    return answer.status().getIsLearner() ? "learner" : "no";
   }
 
   private static Table table(
@@ -252,13 +253,13 @@ public final class StatusCommand extends ConsoleCommand implements IExitCodeGene
                 endpoint,
                 name,
                 Long.toHexString(answer.member()),
-                versions.getOrDefault(endpoint, "etcd API " + answer.status().text("version")),
-                ByteSize.text(answer.status().number("dbSize")),
+                versions.getOrDefault(endpoint, "etcd API " + answer.status().getVersion()),
+                ByteSize.text(answer.status().getDbSize()),
                 leaderColumn(answer),
-                answer.status().number("raftTerm"),
-                answer.status().number("raftIndex"),
-                answer.status().number("raftAppliedIndex"),
-                String.join("; ", answer.status().texts("errors")));
+                answer.status().getRaftTerm(),
+                answer.status().getRaftIndex(),
+                answer.status().getRaftAppliedIndex(),
+                String.join("; ", answer.status().getErrorsList()));
         case EndpointStatus.NoAnswer(KvException reason) -> {
           String error = reason.kind() == KvException.Kind.DENIED ? "denied" : "unreachable";
           table.row(endpoint, name, "-", "-", "-", "-", "-", "-", "-", error);

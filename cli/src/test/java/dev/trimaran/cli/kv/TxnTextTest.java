@@ -1,5 +1,8 @@
 package dev.trimaran.cli.kv;
 
+import com.google.protobuf.ByteString;
+import dev.trimaran.raft.client.etcd.Compare;
+import dev.trimaran.raft.client.etcd.RequestOp;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -27,10 +30,10 @@ class TxnTextTest {
         "val(\"k\") = \"3\"      | VALUE   | EQUAL"
       })
   void parsesTheTargetAndOperatorOfAComparison(String line, String target, String result) {
-    EtcdMessage compare = TxnText.compare(line);
-    assertThat(text(compare, "key")).isEqualTo("k");
-    assertThat(compare.text("target")).isEqualTo(target);
-    assertThat(compare.text("result")).isEqualTo(result);
+    Compare compare = TxnText.compare(line);
+    assertThat(compare.getKey().toStringUtf8()).isEqualTo("k");
+    assertThat(compare.getTarget().name()).isEqualTo(target);
+    assertThat(compare.getResult().name()).isEqualTo(result);
   }
 
   @Test
@@ -43,15 +46,15 @@ class TxnTextTest {
   @Test
   void quotedWordsMayBeLong() {
     String text = "x y".repeat(300_000);
-    EtcdMessage compare = TxnText.compare("value(k) = \"" + text + "\"");
-    assertThat(text(compare, "value")).isEqualTo(text);
+    Compare compare = TxnText.compare("value(k) = \"" + text + "\"");
+    assertThat(compare.getValue().toStringUtf8()).isEqualTo(text);
   }
 
   @Test
   void quotedStringsKeepSpacesAndEscapedQuotes() {
-    EtcdMessage compare = TxnText.compare("value(\"a (b)\") = \"say \\\"x\\\"\"");
-    assertThat(text(compare, "key")).isEqualTo("a (b)");
-    assertThat(text(compare, "value")).isEqualTo("say \"x\"");
+    Compare compare = TxnText.compare("value(\"a (b)\") = \"say \\\"x\\\"\"");
+    assertThat(compare.getKey().toStringUtf8()).isEqualTo("a (b)");
+    assertThat(compare.getValue().toStringUtf8()).isEqualTo("say \"x\"");
   }
 
   /** Each row has an input and the value that etcdctl 3.5 stores for that input. */
@@ -76,8 +79,8 @@ class TxnTextTest {
         "# | #",
       })
   void aValueIsStoredAsEtcdctlStoresIt(String typed, String stored) {
-    EtcdMessage put = TxnText.operation("put k " + typed);
-    assertThat(text(put.message("request_put"), "value")).isEqualTo(stored);
+    RequestOp put = TxnText.operation("put k " + typed);
+    assertThat(put.getRequestPut().getValue().toStringUtf8()).isEqualTo(stored);
   }
 
   @ParameterizedTest
@@ -93,10 +96,10 @@ class TxnTextTest {
         "val(\"\\x6b\") = \"r\\u0065d\"",
       })
   void parsesEquivalentFormsOfAComparison(String line) {
-    EtcdMessage compare = TxnText.compare(line);
-    assertThat(text(compare, "key")).isEqualTo("k");
-    assertThat(compare.text("result")).isEqualTo("EQUAL");
-    assertThat(text(compare, "value")).isEqualTo("red");
+    Compare compare = TxnText.compare(line);
+    assertThat(compare.getKey().toStringUtf8()).isEqualTo("k");
+    assertThat(compare.getResult().name()).isEqualTo("EQUAL");
+    assertThat(compare.getValue().toStringUtf8()).isEqualTo("red");
   }
 
   @ParameterizedTest
@@ -123,15 +126,15 @@ class TxnTextTest {
 
   @Test
   void parsesPutGetAndDeleteOperations() {
-    EtcdMessage put = TxnText.operation("put 'a key' \"a value\" --prev-kv");
-    assertThat(text(put.message("request_put"), "key")).isEqualTo("a key");
-    assertThat(text(put.message("request_put"), "value")).isEqualTo("a value");
-    assertThat(put.message("request_put").flag("prev_kv")).isTrue();
-    EtcdMessage get = TxnText.operation("get a --prefix --order descend");
-    assertThat(text(get.message("request_range"), "range_end")).isEqualTo("b");
-    assertThat(get.message("request_range").text("sort_order")).isEqualTo("DESCEND");
-    EtcdMessage del = TxnText.operation("del a --from-key");
-    assertThat(del.message("request_delete_range").bytes("range_end")).containsExactly(0);
+    RequestOp put = TxnText.operation("put 'a key' \"a value\" --prev-kv");
+    assertThat(put.getRequestPut().getKey().toStringUtf8()).isEqualTo("a key");
+    assertThat(put.getRequestPut().getValue().toStringUtf8()).isEqualTo("a value");
+    assertThat(put.getRequestPut().getPrevKv()).isTrue();
+    RequestOp get = TxnText.operation("get a --prefix --order descend");
+    assertThat(get.getRequestRange().getRangeEnd().toStringUtf8()).isEqualTo("b");
+    assertThat(get.getRequestRange().getSortOrder().name()).isEqualTo("DESCEND");
+    RequestOp del = TxnText.operation("del a --from-key");
+    assertThat(del.getRequestDeleteRange().getRangeEnd()).isEqualTo(bytes(0));
   }
 
   @ParameterizedTest
@@ -155,15 +158,11 @@ class TxnTextTest {
     assertThat(KeyRange.afterPrefix(bytes(0xff, 0xff))).isEqualTo(bytes(0));
   }
 
-  private static String text(EtcdMessage message, String field) {
-    return new String(message.bytes(field), UTF_8);
-  }
-
-  private static byte[] bytes(int... values) {
+  private static ByteString bytes(int... values) {
     byte[] bytes = new byte[values.length];
     for (int i = 0; i < values.length; i++) {
       bytes[i] = (byte) values[i];
     }
-    return bytes;
+    return ByteString.copyFrom(bytes);
   }
 }

@@ -1,5 +1,7 @@
 package dev.trimaran.admin.demo;
 
+import dev.trimaran.raft.client.KvClient;
+import dev.trimaran.raft.client.etcd.RangeRequest;
 import static dev.trimaran.admin.demo.Purchase.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -12,7 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /** The demo's workload for the key-value store: a payment for each order. */
-record DemoKeys(EtcdClient client) implements RecordedLoad.Target {
+record DemoKeys(KvClient client) implements RecordedLoad.Target {
 
   private static final int BATCH_SIZE = 2_000;
 
@@ -28,11 +30,7 @@ record DemoKeys(EtcdClient client) implements RecordedLoad.Target {
 
   @Override
   public void write(int number) {
-    client.call(
-        EtcdCall.PUT,
-        new EtcdMessage()
-            .with("key", key(number).getBytes(UTF_8))
-            .with("value", payment(number).getBytes(UTF_8)));
+    KvClient.join(client.put(key(number), payment(number)));
   }
 
   @Override
@@ -40,12 +38,13 @@ record DemoKeys(EtcdClient client) implements RecordedLoad.Target {
     BitSet found = new BitSet();
     for (int first = from; first < end; first += BATCH_SIZE) {
       var range =
-          new EtcdMessage()
-              .with("key", key(first).getBytes(UTF_8))
-              .with("range_end", key(first + BATCH_SIZE).getBytes(UTF_8));
+          RangeRequest.newBuilder()
+              .setKey(KvClient.bytes(key(first)))
+              .setRangeEnd(KvClient.bytes(key(first + BATCH_SIZE)))
+              .build();
       Map<String, String> stored = new HashMap<>();
-      for (EtcdMessage each : client.call(EtcdCall.RANGE, range).messages("kvs")) {
-        stored.put(new String(each.bytes("key"), UTF_8), new String(each.bytes("value"), UTF_8));
+      for (var each : KvClient.join(client.range(range)).getKvsList()) {
+        stored.put(each.getKey().toStringUtf8(), each.getValue().toStringUtf8());
       }
       for (int number = first; number < Math.min(end, first + BATCH_SIZE); number++) {
         found.set(number, payment(number).equals(stored.get(key(number))));

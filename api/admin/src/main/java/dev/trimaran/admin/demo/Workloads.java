@@ -1,5 +1,6 @@
 package dev.trimaran.admin.demo;
 
+import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.admin.connection.kv.EtcdClient;
 import dev.trimaran.admin.local.layout.ClusterDirectory;
 import dev.trimaran.client.Trimaran;
@@ -24,6 +25,7 @@ public final class Workloads implements AutoCloseable {
 
   private final List<Thread> threads = new ArrayList<>();
   private final EventLog log;
+  private final KvClient store;
   private final Map<String, RecordedLoad> loads;
   private volatile boolean isStopping;
 
@@ -35,11 +37,11 @@ public final class Workloads implements AutoCloseable {
     Credentials login = cluster.credentials(Service.EVENTS);
     log = RemoteEventLog.connect(ClientConfigs.remote(events, login).withAttemptTimeout(TIMEOUT));
     var keys = KvClientConfig.of(cluster.endpoints(Service.KV)).withTimeout(TIMEOUT);
-    var store = new DemoKeys(new EtcdClient(keys, cluster.credentials(Service.KV)));
+    store = KvClient.connectRequiringLeader(keys, ClientConfigs.kvSecurity(cluster.credentials(Service.KV)));
     var cache = new DemoCache(cluster.endpoints(Service.CACHE), cluster.credentials(Service.CACHE));
     loads =
         Map.of(
-            "kv", new RecordedLoad(store, STORE_PAUSE),
+            "kv", new RecordedLoad(new DemoKeys(store), STORE_PAUSE),
             "cache", new RecordedLoad(cache, CACHE_PAUSE),
             "events", new RecordedLoad(new DemoOrders(log), STORE_PAUSE));
     for (RecordedLoad load : loads.values()) {
@@ -103,5 +105,6 @@ public final class Workloads implements AutoCloseable {
     isStopping = true;
     threads.forEach(Thread::interrupt);
     log.close();
+    store.close();
   }
 }

@@ -1,5 +1,9 @@
 package dev.trimaran.admin.connection.kv;
 
+import java.util.function.Function;
+import dev.trimaran.raft.client.etcd.StatusResponse;
+import dev.trimaran.raft.client.KvClient;
+import dev.trimaran.client.transport.ClientConfigs;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.KvException;
@@ -12,15 +16,15 @@ import java.util.concurrent.CompletableFuture;
 public sealed interface EndpointStatus {
 
   /** The endpoint's response to a status request. */
-  record Answer(EtcdMessage status) implements EndpointStatus {
+  record Answer(StatusResponse status) implements EndpointStatus {
 
     /** Returns the ID of the leader known to this endpoint, or 0 if it knows none. */
     public long leader() {
-      return status.number("leader");
+      return status.getLeader();
     }
 
     public long member() {
-      return status.message("header").number("member_id");
+      return status.getHeader().getMemberId();
     }
 
     public boolean isLeader() {
@@ -31,27 +35,35 @@ public sealed interface EndpointStatus {
   /** A failed status request. */
   record NoAnswer(KvException reason) implements EndpointStatus {}
 
-  /** Requests the status of all endpoints concurrently. */
+  /** Requests the status of all endpoints concurrently, even of those that know no leader. */
   static Map<String, EndpointStatus> ofEach(KvClientConfig config, Credentials credentials) {
-    Map<String, CompletableFuture<EndpointStatus>> pending = new LinkedHashMap<>();
-    for (String endpoint : config.endpoints()) {
-      KvClientConfig one =
-          KvClientConfig.of(List.of(endpoint)).withTimeout(config.timeout()).withoutWaiting();
-      // Created on this thread, so that an unusable certificate file is reported to the caller.
-      EtcdClient client = new EtcdClient(one, credentials);
-      pending.put(
-          endpoint,
-          CompletableFuture.supplyAsync(
-              () -> of(client), task -> Thread.ofPlatform().daemon().start(task)));
-    }
-    Map<String, EndpointStatus> statuses = new LinkedHashMap<>();
-    pending.forEach((endpoint, status) -> statuses.put(endpoint, status.join()));
-    return statuses;
+    return ofEach(config, one -> ClientConfigs.kvClient(one, credentials));
   }
 
-  private static EndpointStatus of(EtcdClient client) {
+  /** Requests the status of all endpoints concurrently, each with a client of its own. */
+  static Map<String, EndpointStatus> ofEach(KvClientConfig config, Function<KvClientConfig, KvClient> connect) {
+    Map<String, KvClient> clients = new LinkedHashMap<>();
     try {
-      return new Answer(client.call(EtcdCall.STATUS, new EtcdMessage()));
+      // All clients exist before the first timeout starts, because loading gRPC is slow.
+      for (String endpoint : config.endpoints()) {
+        KvClientConfig one =
+            KvClientConfig.of(List.of(endpoint)).withTimeout(config.timeout()).withoutWaiting();
+        clients.computeIfAbsent(endpoint, _ -> connect.apply(one));
+      }
+      Map<String, CompletableFuture<StatusResponse>> pending = new LinkedHashMap<>();
+      clients.forEach((endpoint, client) -> pending.put(endpoint, client.status()));
+      Map<String, EndpointStatus> statuses = new LinkedHashMap<>();
+      pending.forEach((endpoint, call) -> statuses.put(endpoint, of(call)));
+      return statuses;
+    } finally {
+      clients.values().forEach(KvClient::close);
+    }
+  }
+
+  /** Waits for the result of a status request. */
+  static EndpointStatus of(CompletableFuture<StatusResponse> call) {
+    try {
+      return new Answer(KvClient.join(call));
     } catch (KvException e) {
       return new NoAnswer(e);
     }

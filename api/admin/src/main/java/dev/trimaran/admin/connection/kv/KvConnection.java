@@ -1,5 +1,7 @@
 package dev.trimaran.admin.connection.kv;
 
+import java.util.function.Function;
+import java.util.concurrent.CompletableFuture;
 import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.kv.GrpcLogin;
@@ -37,15 +39,24 @@ public final class KvConnection {
   /**
    * Sends one request and returns the response. A failure is thrown as a {@link TrimaranException}.
    */
-  public EtcdMessage execute(EtcdCall call, EtcdMessage request) {
-    try {
-      return client().call(call, request);
+  public <R> R execute(Function<KvClient, CompletableFuture<R>> request) {
+    return execute(true, request);
+  }
+
+  /**
+   * Like {@link #execute(Function)}.
+   *
+   * @param needsLeader false if a node that knows no leader should respond too
+   */
+  public <R> R execute(boolean needsLeader, Function<KvClient, CompletableFuture<R>> request) {
+    try (KvClient client = needsLeader ? openRequiringLeader() : open()) {
+      return KvClient.join(request.apply(client));
     } catch (KvException e) {
       if (e.kind() == KvException.Kind.REFUSED && !e.definite()) {
         throw error(e)
             .withHint("the write that exceeds the quota is applied, so check whether this one was");
       }
-      if (e.kind() != KvException.Kind.NO_ANSWER) {
+      if (e.kind() != KvException.Kind.NO_ANSWER && e.kind() != KvException.Kind.UNAVAILABLE) {
         throw error(e);
       }
       throw LeaderCheck.reason(config.addresses(), config.credentials())
@@ -55,14 +66,14 @@ public final class KvConnection {
   }
 
   /**
-   * Returns a client that can send several requests. Pass any exception from the client to {@link
-   * #error} to obtain the error to show the user.
+   * Opens a client that uses plain frames where it can, and only nodes that know a leader. Pass its
+   * failures to {@link #error}.
    */
-  public EtcdClient client() {
-    return new EtcdClient(clientConfig(), config.credentials());
+  public KvClient openRequiringLeader() {
+    return KvClient.connectRequiringLeader(clientConfig(), ClientConfigs.kvSecurity(config.credentials()));
   }
 
-  /** Returns the client configuration with the endpoints and the config.timeout(). */
+  /** Returns the client configuration with the endpoints and the timeout. */
   public KvClientConfig clientConfig() {
     return KvClientConfig.of(config.addresses()).withTimeout(config.timeout()).withoutWaiting();
   }

@@ -11,7 +11,7 @@ import java.util.Optional;
 /** Checks whether a request timed out because the cluster has no leader. */
 final class LeaderCheck {
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   private LeaderCheck() {}
 

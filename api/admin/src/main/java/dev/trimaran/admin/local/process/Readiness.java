@@ -1,5 +1,8 @@
 package dev.trimaran.admin.local.process;
 
+import dev.trimaran.raft.client.KvClient;
+import dev.trimaran.admin.connection.kv.KvConnection;
+import dev.trimaran.client.config.ServiceConfig;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.admin.connection.kv.EndpointStatus;
@@ -39,7 +42,7 @@ import java.util.concurrent.Future;
  */
 public final class Readiness {
 
-  private static final byte[] PROBE_KEY = "health".getBytes(UTF_8);
+  private static final String PROBE_KEY = "health";
   private static final String READY_PATH = "/health/ready";
   private static final String STORE_PATH = "/readyz/linearizable_read";
   private static final String TLS_HINT =
@@ -125,7 +128,6 @@ public final class Readiness {
   private void awaitStore(Member member, WaitLimit.Wait attempts)
       throws InterruptedException, IOException {
     if (layout.raftMembers().contains(member)) {
-      // Without a leader, the read would make the client load gRPC for its retries.
       await(member, member.client(), store, STORE_PATH, attempts);
       awaitRead(Probe.of(member, store), attempts);
     }
@@ -152,37 +154,30 @@ public final class Readiness {
     return credentials.usesTls() ? TLS_ATTEMPT_TIMEOUT : ATTEMPT_TIMEOUT;
   }
 
-  /** A member, with a client that connects only to that member. */
-  private record Probe(Member member, EtcdClient client) {
+  /** A member, with a connection to only that member. */
+  private record Probe(Member member, KvConnection connection) {
 
     static Probe of(Member member, Credentials credentials) {
-      List<String> endpoint = List.of(member.client());
-      return new Probe(
-          member,
-          new EtcdClient(
-              KvClientConfig.of(endpoint).withTimeout(attemptTimeout(credentials)).withoutWaiting(),
-              credentials));
+      var config = new ServiceConfig(List.of(member.client()), credentials, attemptTimeout(credentials));
+      return new Probe(member, new KvConnection(config));
     }
 
     EndpointStatus status() {
-      try {
-        return new EndpointStatus.Answer(client.call(EtcdCall.STATUS, new EtcdMessage()));
-      } catch (KvException e) {
-        return new EndpointStatus.NoAnswer(e);
+      try (KvClient client = connection.openRequiringLeader()) {
+        return EndpointStatus.of(client.status());
       }
     }
 
     boolean isLearner() {
-      return status() instanceof EndpointStatus.Answer(EtcdMessage answer)
-          && answer.flag("isLearner");
+      return status() instanceof EndpointStatus.Answer(var answer) && answer.getIsLearner();
     }
   }
 
   private void awaitRead(Probe probe, WaitLimit.Wait attempts)
       throws InterruptedException, IOException {
     while (!cluster.isRemoved(probe.member())) {
-      try {
-        probe.client().call(EtcdCall.RANGE, new EtcdMessage().with("key", PROBE_KEY));
+      try (KvClient client = probe.connection().openRequiringLeader()) {
+        KvClient.join(client.get(PROBE_KEY));
         return;
       } catch (KvException e) {
         if (e.kind() == KvException.Kind.DENIED) {

@@ -1,5 +1,7 @@
 package dev.trimaran.admin.local.process;
 
+import dev.trimaran.raft.client.KvClient;
+import dev.trimaran.client.transport.ClientConfigs;
 import dev.trimaran.admin.connection.kv.EndpointStatus;
 import dev.trimaran.admin.local.layout.ClusterDirectory;
 import dev.trimaran.admin.local.layout.Layout.Member;
@@ -33,7 +35,7 @@ public final class StoreLeader {
     return switch (status) {
       case EndpointStatus.Answer answer ->
           answer.isLeader()
-              ? OptionalLong.of(answer.status().number("raftTerm"))
+              ? OptionalLong.of(answer.status().getRaftTerm())
               : OptionalLong.empty();
       case EndpointStatus.NoAnswer(KvException reason) ->
           reason.kind() == KvException.Kind.DENIED
@@ -78,7 +80,7 @@ public final class StoreLeader {
     Credentials credentials = cluster.credentials(Service.KV);
     KvClientConfig all = KvClientConfig.of(raftMembers.stream().map(Member::client).toList());
     Map<String, EndpointStatus> statuses =
-        EndpointStatus.ofEach(all.withTimeout(timeout), credentials);
+        EndpointStatus.ofEach(all.withTimeout(timeout), one -> KvClient.connectRequiringLeader(one, ClientConfigs.kvSecurity(credentials)));
     TreeMap<Long, String> leaders = new TreeMap<>();
     for (Member member : raftMembers) {
       EndpointStatus status = Objects.requireNonNull(statuses.get(member.client()));
