@@ -3,13 +3,13 @@ open module dev.trimaran.admin {
   requires transitive dev.trimaran.client;
   requires transitive java.sql;
   requires transitive redis.clients.jedis;
-  requires com.google.protobuf.util;
   requires dev.trimaran.cache.core;
   requires dev.trimaran.pki;
 
   // Jedis is an automatic module, which cannot declare that it needs these.
   requires org.apache.commons.pool2;
   requires org.slf4j;
+  requires tools.jackson.core;
 
   exports dev.trimaran.admin.backup;
   exports dev.trimaran.admin.connection.cache;

@@ -1,11 +1,10 @@
 package dev.trimaran.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.admin.text.JsonReader;
 import dev.trimaran.client.local.LocalCredentials;
 import dev.trimaran.client.local.LocalCredentials.Password;
+import dev.trimaran.client.transport.JsonTrees;
 import dev.trimaran.io.loopback.FreePorts;
 import dev.trimaran.pki.CertificateDirectory;
 import dev.trimaran.testsupport.Await;
@@ -98,7 +97,7 @@ public final class ProcessCluster implements AutoCloseable {
   Invocation up(String flags) throws IOException {
     Invocation result = attempt("up -o json" + flags);
     assertThat(result.exit()).as(result.err()).isZero();
-    summary = (Map<?, ?>) Objects.requireNonNull(JsonReader.read(result.out().getBytes(UTF_8)));
+    summary = JsonTrees.object(result.out());
     return result;
   }
 

@@ -1,11 +1,9 @@
 package dev.trimaran.cli.kv;
 
-import dev.trimaran.raft.client.etcd.CompactionRequest;
-import dev.trimaran.admin.connection.kv.EtcdCall;
-import dev.trimaran.admin.connection.kv.EtcdMessage;
 import dev.trimaran.cli.connection.ConnectionOptions;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.output.ConsoleCommand;
+import dev.trimaran.raft.client.etcd.CompactionRequest;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,7 +33,8 @@ public final class CompactCommand extends ConsoleCommand {
 
   @Override
   public void run() {
-    var request = CompactionRequest.newBuilder().setRevision(revision).setPhysical(physical).build();
+    var request =
+        CompactionRequest.newBuilder().setRevision(revision).setPhysical(physical).build();
     var response = connection.connect().execute(client -> client.compact(request));
     output()
         .result(

@@ -1,7 +1,5 @@
 package dev.trimaran.cli.kv;
 
-import dev.trimaran.admin.connection.kv.EtcdCall;
-import dev.trimaran.admin.connection.kv.EtcdMessage;
 import dev.trimaran.cli.connection.ConnectionOptions;
 import dev.trimaran.cli.output.ConsoleCommand;
 import picocli.CommandLine.Command;

@@ -1,7 +1,6 @@
 package dev.trimaran.cli.kv;
 
 import dev.trimaran.raft.client.etcd.DeleteRangeRequest;
-import dev.trimaran.admin.connection.kv.EtcdMessage;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -19,6 +18,7 @@ final class DelOptions {
     return DeleteRangeRequest.newBuilder()
         .setKey(range.start())
         .setRangeEnd(range.end())
-        .setPrevKv(previous).build();
+        .setPrevKv(previous)
+        .build();
   }
 }

@@ -1,11 +1,9 @@
 package dev.trimaran.cli.kv;
 
-import dev.trimaran.raft.client.etcd.RangeResponse;
-import dev.trimaran.admin.connection.kv.EtcdCall;
-import dev.trimaran.admin.connection.kv.EtcdMessage;
 import dev.trimaran.cli.connection.ConnectionOptions;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.raft.client.etcd.RangeResponse;
 import java.io.PrintStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,7 +33,8 @@ public final class GetCommand extends ConsoleCommand {
   @Override
   public void run() {
     var request = options.request();
-    RangeResponse response = connection.connect().execute(!options.serializable, client -> client.range(request));
+    RangeResponse response =
+        connection.connect().execute(!options.serializable, client -> client.range(request));
     if (options.range.isOneKey() && response.getCount() == 0 && !options.countOnly) {
       String key = String.valueOf(options.range.key);
       String hint =

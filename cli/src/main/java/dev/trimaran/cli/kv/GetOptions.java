@@ -1,11 +1,9 @@
 package dev.trimaran.cli.kv;
 
+import dev.trimaran.cli.model.Converters;
 import dev.trimaran.raft.client.etcd.RangeRequest;
 import dev.trimaran.raft.client.etcd.RangeRequest.SortOrder;
 import dev.trimaran.raft.client.etcd.RangeRequest.SortTarget;
-import dev.trimaran.admin.connection.kv.EtcdMessage;
-import dev.trimaran.cli.model.Converters;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

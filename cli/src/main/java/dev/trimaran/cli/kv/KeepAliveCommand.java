@@ -1,12 +1,9 @@
 package dev.trimaran.cli.kv;
 
-import dev.trimaran.raft.client.KvClient;
-import dev.trimaran.admin.connection.kv.EtcdCall;
-import dev.trimaran.admin.connection.kv.EtcdClient;
-import dev.trimaran.admin.connection.kv.EtcdMessage;
 import dev.trimaran.cli.connection.ConnectionOptions;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvException;
 import java.util.Locale;
 import java.util.Map;

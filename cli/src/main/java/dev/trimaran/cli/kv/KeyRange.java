@@ -1,10 +1,7 @@
 package dev.trimaran.cli.kv;
 
 import com.google.protobuf.ByteString;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.trimaran.client.failure.TrimaranException;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

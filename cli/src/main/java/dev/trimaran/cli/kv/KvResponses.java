@@ -1,11 +1,10 @@
 package dev.trimaran.cli.kv;
 
-import dev.trimaran.raft.client.etcd.RangeResponse;
-import dev.trimaran.raft.client.etcd.PutResponse;
 import dev.trimaran.raft.client.etcd.DeleteRangeResponse;
-import dev.trimaran.raft.client.etcd.TxnResponse;
+import dev.trimaran.raft.client.etcd.PutResponse;
+import dev.trimaran.raft.client.etcd.RangeResponse;
 import dev.trimaran.raft.client.etcd.ResponseOp;
-import dev.trimaran.admin.connection.kv.EtcdMessage;
+import dev.trimaran.raft.client.etcd.TxnResponse;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,10 +1,9 @@
 package dev.trimaran.cli.kv;
 
-import dev.trimaran.raft.client.mvcc.KeyValue;
 import com.google.protobuf.ByteString;
-import dev.trimaran.raft.client.etcd.ResponseHeader;
-import dev.trimaran.admin.connection.kv.EtcdMessage;
 import dev.trimaran.cli.output.Output;
+import dev.trimaran.raft.client.etcd.ResponseHeader;
+import dev.trimaran.raft.client.mvcc.KeyValue;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.List;

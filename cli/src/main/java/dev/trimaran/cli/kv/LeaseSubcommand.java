@@ -1,20 +1,15 @@
 package dev.trimaran.cli.kv;
 
 import com.google.protobuf.ByteString;
+import dev.trimaran.cli.connection.ConnectionOptions;
+import dev.trimaran.cli.model.Converters;
+import dev.trimaran.cli.output.ConsoleCommand;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.etcd.LeaseGrantRequest;
 import dev.trimaran.raft.client.etcd.LeaseRevokeRequest;
 import dev.trimaran.raft.client.etcd.LeaseTimeToLiveRequest;
 import dev.trimaran.raft.client.etcd.LeaseTimeToLiveResponse;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import dev.trimaran.admin.connection.kv.EtcdCall;
-import dev.trimaran.admin.connection.kv.EtcdMessage;
-import dev.trimaran.cli.connection.ConnectionOptions;
-import dev.trimaran.cli.model.Converters;
-import dev.trimaran.cli.output.ConsoleCommand;
-import dev.trimaran.client.failure.TrimaranException;
-import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -65,10 +60,7 @@ abstract sealed class LeaseSubcommand extends ConsoleCommand {
           .result(
               data,
               String.format(
-                  Locale.ROOT,
-                  "lease %s granted with TTL(%ds)",
-                  formatId(id),
-                  response.getTTL()));
+                  Locale.ROOT, "lease %s granted with TTL(%ds)", formatId(id), response.getTTL()));
     }
   }
 
@@ -119,9 +111,7 @@ abstract sealed class LeaseSubcommand extends ConsoleCommand {
       data.put("ttl_seconds", response.getTTL());
       data.put("granted_ttl_seconds", response.getGrantedTTL());
       List<String> attached =
-          response.getKeysList().stream()
-              .map(ByteString::toStringUtf8)
-              .toList();
+          response.getKeysList().stream().map(ByteString::toStringUtf8).toList();
       if (keys) {
         data.put("keys", attached);
       }
@@ -153,11 +143,7 @@ abstract sealed class LeaseSubcommand extends ConsoleCommand {
     @Override
     public void run() {
       List<String> ids =
-          connection
-              .connect()
-              .execute(KvClient::leases)
-              .getLeasesList()
-              .stream()
+          connection.connect().execute(KvClient::leases).getLeasesList().stream()
               .map(lease -> formatId(lease.getID()))
               .toList();
       output().result(Map.of("leases", ids), out -> ids.forEach(out::println));

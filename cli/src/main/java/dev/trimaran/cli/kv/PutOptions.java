@@ -1,11 +1,10 @@
 package dev.trimaran.cli.kv;
 
-import com.google.protobuf.ByteString;
-import dev.trimaran.raft.client.etcd.PutRequest;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimaran.admin.connection.kv.EtcdMessage;
+import com.google.protobuf.ByteString;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.raft.client.etcd.PutRequest;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -70,7 +69,8 @@ final class PutOptions {
         .setLease(leaseId(lease))
         .setPrevKv(previous)
         .setIgnoreValue(ignoreValue)
-        .setIgnoreLease(ignoreLease).build();
+        .setIgnoreLease(ignoreLease)
+        .build();
   }
 
   /** Parses a hexadecimal lease ID, as printed by etcdctl. */

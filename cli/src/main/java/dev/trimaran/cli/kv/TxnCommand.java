@@ -1,15 +1,12 @@
 package dev.trimaran.cli.kv;
 
-import dev.trimaran.raft.client.etcd.TxnRequest;
-import java.util.stream.Stream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimaran.admin.connection.kv.EtcdCall;
-import dev.trimaran.admin.connection.kv.EtcdMessage;
 import dev.trimaran.base.file.TextInput;
 import dev.trimaran.cli.connection.ConnectionOptions;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.raft.client.etcd.TxnRequest;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -17,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -1,14 +1,11 @@
 package dev.trimaran.cli.kv;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.raft.client.etcd.Compare;
-import dev.trimaran.raft.client.etcd.RequestOp;
-import dev.trimaran.raft.client.etcd.Compare.CompareTarget;
-import dev.trimaran.raft.client.etcd.Compare.CompareResult;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import dev.trimaran.admin.connection.kv.EtcdMessage;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.raft.client.etcd.Compare;
+import dev.trimaran.raft.client.etcd.Compare.CompareResult;
+import dev.trimaran.raft.client.etcd.Compare.CompareTarget;
+import dev.trimaran.raft.client.etcd.RequestOp;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -40,17 +37,22 @@ final class TxnText {
       throw syntaxError(
           "'" + line.strip() + "' is not a valid comparison; quote values that contain spaces");
     }
-    Compare.Builder compare = Compare.newBuilder()
+    Compare.Builder compare =
+        Compare.newBuilder()
             .setKey(ByteString.copyFromUtf8(operand(matcher.group("key"))))
             .setResult(result(matcher.group("sign")));
     String operand = operand(matcher.group("operand"));
     return switch (matcher.group("target")) {
-      case "ver", "version" -> compare.setTarget(CompareTarget.VERSION).setVersion(number(operand)).build();
+      case "ver", "version" ->
+          compare.setTarget(CompareTarget.VERSION).setVersion(number(operand)).build();
       case "c", "create" ->
           compare.setTarget(CompareTarget.CREATE).setCreateRevision(number(operand)).build();
-      case "m", "mod" -> compare.setTarget(CompareTarget.MOD).setModRevision(number(operand)).build();
-      case "val", "value" -> compare.setTarget(CompareTarget.VALUE).setValue(ByteString.copyFromUtf8(operand)).build();
-      case "lease" -> compare.setTarget(CompareTarget.LEASE).setLease(PutOptions.leaseId(operand)).build();
+      case "m", "mod" ->
+          compare.setTarget(CompareTarget.MOD).setModRevision(number(operand)).build();
+      case "val", "value" ->
+          compare.setTarget(CompareTarget.VALUE).setValue(ByteString.copyFromUtf8(operand)).build();
+      case "lease" ->
+          compare.setTarget(CompareTarget.LEASE).setLease(PutOptions.leaseId(operand)).build();
       default ->
           throw syntaxError(
               "'" + matcher.group("target") + "' is not a field that can be compared");
@@ -76,11 +78,15 @@ final class TxnText {
     RequestOp.Builder operation = RequestOp.newBuilder();
     return switch (words.getFirst()) {
       case "put" ->
-          operation.setRequestPut(parse(new PutOptions(), rest, line)
-                  .request(() -> {
-                    throw syntaxError("'" + line.strip() + "' has no value");
-                  })).build();
-      case "get" -> operation.setRequestRange(parse(new GetOptions(), rest, line).request()).build();
+          operation
+              .setRequestPut(
+                  parse(new PutOptions(), rest, line)
+                      .request(() -> {
+                        throw syntaxError("'" + line.strip() + "' has no value");
+                      }))
+              .build();
+      case "get" ->
+          operation.setRequestRange(parse(new GetOptions(), rest, line).request()).build();
       case "del" ->
           operation.setRequestDeleteRange(parse(new DelOptions(), rest, line).request()).build();
       default -> throw syntaxError("'" + words.getFirst() + "' is not a transaction operation");

@@ -1,7 +1,5 @@
 package dev.trimaran.cli.kv;
 
-import com.google.protobuf.ByteString;
-import dev.trimaran.admin.connection.kv.EtcdMessage;
 import dev.trimaran.cli.connection.ConnectionOptions;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.output.ConsoleCommand;
@@ -12,7 +10,6 @@ import dev.trimaran.raft.client.WatchListener;
 import dev.trimaran.raft.client.etcd.WatchCreateRequest;
 import dev.trimaran.raft.client.etcd.WatchResponse;
 import dev.trimaran.raft.client.mvcc.Event;
-import dev.trimaran.raft.client.mvcc.KeyValue;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,16 +1,14 @@
 package dev.trimaran.cli.member;
 
-import dev.trimaran.raft.client.KvClient;
 import static dev.trimaran.cli.output.Table.orDash;
 
-import dev.trimaran.admin.connection.kv.EtcdCall;
-import dev.trimaran.admin.connection.kv.EtcdMessage;
 import dev.trimaran.admin.connection.member.Listings;
 import dev.trimaran.admin.connection.member.MemberClient;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.Table;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Rejected;
+import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.members.ClusterMember;
 import dev.trimaran.raft.client.members.MemberListing;
 import dev.trimaran.raft.client.members.MemberState;

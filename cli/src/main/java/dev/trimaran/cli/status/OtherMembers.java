@@ -1,15 +1,12 @@
 package dev.trimaran.cli.status;
 
-import dev.trimaran.raft.client.KvClient;
-import dev.trimaran.client.transport.ClientConfigs;
 import dev.trimaran.admin.connection.kv.EndpointStatus;
-import dev.trimaran.admin.connection.kv.EtcdCall;
-import dev.trimaran.admin.connection.kv.EtcdClient;
-import dev.trimaran.admin.connection.kv.EtcdMessage;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Endpoints;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.transport.ClientConfigs;
+import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvClientConfig;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -65,7 +62,8 @@ record OtherMembers(Map<Long, Member> all, List<Member> members) {
     try (KvClient client = ClientConfigs.kvClient(config, credentials)) {
       for (var member : KvClient.join(client.members()).getMembersList()) {
         // A member that has never started has no name.
-        String name = member.getName().isEmpty() ? Long.toHexString(member.getID()) : member.getName();
+        String name =
+            member.getName().isEmpty() ? Long.toHexString(member.getID()) : member.getName();
         all.put(member.getID(), new Member(name, address(member.getClientURLsList())));
       }
     }
@@ -89,9 +87,7 @@ record OtherMembers(Map<Long, Member> all, List<Member> members) {
 
   private static String address(List<String> urls) {
     try {
-      return Endpoints.parse(Service.KV, String.join(",", urls))
-          .addresses()
-          .getFirst();
+      return Endpoints.parse(Service.KV, String.join(",", urls)).addresses().getFirst();
     } catch (TrimaranException ignored) {
       return "";
     }

@@ -1,8 +1,6 @@
 package dev.trimaran.cli.status;
 
-import dev.trimaran.raft.client.etcd.StatusResponse;
 import dev.trimaran.admin.connection.kv.EndpointStatus;
-import dev.trimaran.admin.connection.kv.EtcdMessage;
 import dev.trimaran.admin.text.ByteSize;
 import dev.trimaran.cli.connection.ClusterOptions;
 import dev.trimaran.cli.connection.Selection;
@@ -16,6 +14,7 @@ import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Denied;
 import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.KvException;
+import dev.trimaran.raft.client.etcd.StatusResponse;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,14 +1,12 @@
 package dev.trimaran.cli.kv;
 
-import com.google.protobuf.ByteString;
-import dev.trimaran.raft.client.etcd.Compare;
-import dev.trimaran.raft.client.etcd.RequestOp;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.admin.connection.kv.EtcdMessage;
+import com.google.protobuf.ByteString;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.raft.client.etcd.Compare;
+import dev.trimaran.raft.client.etcd.RequestOp;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

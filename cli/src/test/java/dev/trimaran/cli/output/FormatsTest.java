@@ -33,6 +33,7 @@ class FormatsTest {
         .isEqualTo(
             "{\"items\":[{\"key\":\"a\\\"b\\\\c\\n\\u0001é\",\"n\":7},{}],"
                 + "\"no\":false,\"empty\":[],\"odd key\":\"x\"}");
+    assertThat(Json.write("a/b\u001b\u007f")).isEqualTo("\"a/b\\u001b\\u007f\"");
     assertThat(Json.write(null)).isEqualTo("null");
     assertThat(Json.write("\ud83d\ude00 \ud83d")).isEqualTo("\"😀 \\ud83d\"");
   }

@@ -1,13 +1,9 @@
 package dev.trimaran.admin.demo;
 
+import static dev.trimaran.admin.demo.Purchase.json;
+
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.etcd.RangeRequest;
-import static dev.trimaran.admin.demo.Purchase.json;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import dev.trimaran.admin.connection.kv.EtcdCall;
-import dev.trimaran.admin.connection.kv.EtcdClient;
-import dev.trimaran.admin.connection.kv.EtcdMessage;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Locale;

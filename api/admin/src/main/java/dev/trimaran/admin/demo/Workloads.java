@@ -1,7 +1,5 @@
 package dev.trimaran.admin.demo;
 
-import dev.trimaran.raft.client.KvClient;
-import dev.trimaran.admin.connection.kv.EtcdClient;
 import dev.trimaran.admin.local.layout.ClusterDirectory;
 import dev.trimaran.client.Trimaran;
 import dev.trimaran.client.config.Credentials;
@@ -9,6 +7,7 @@ import dev.trimaran.client.config.Service;
 import dev.trimaran.client.transport.ClientConfigs;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.remote.RemoteEventLog;
+import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvClientConfig;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,7 +36,9 @@ public final class Workloads implements AutoCloseable {
     Credentials login = cluster.credentials(Service.EVENTS);
     log = RemoteEventLog.connect(ClientConfigs.remote(events, login).withAttemptTimeout(TIMEOUT));
     var keys = KvClientConfig.of(cluster.endpoints(Service.KV)).withTimeout(TIMEOUT);
-    store = KvClient.connectRequiringLeader(keys, ClientConfigs.kvSecurity(cluster.credentials(Service.KV)));
+    store =
+        KvClient.connectRequiringLeader(
+            keys, ClientConfigs.kvSecurity(cluster.credentials(Service.KV)));
     var cache = new DemoCache(cluster.endpoints(Service.CACHE), cluster.credentials(Service.CACHE));
     loads =
         Map.of(

@@ -1,82 +1,52 @@
 package dev.trimaran.admin.text;
 
-import java.util.Iterator;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonWriteFeature;
 
 /**
- * Writes a tree of maps, lists, strings, numbers and booleans as one line of JSON. No JSON library
- * is used, because loading a library takes longer than running a typical subcommand.
+ * Writes a tree of maps, lists, strings, numbers and booleans as one line of JSON. It uses only
+ * Jackson's generator, because loading the mapper makes a short command 14% slower.
  */
 public final class Json {
+
+  private static final JsonFactory JSON =
+      JsonFactory.builder().disable(JsonWriteFeature.WRITE_HEX_UPPER_CASE).build();
 
   private Json() {}
 
   public static String write(@Nullable Object data) {
-    StringBuilder into = new StringBuilder();
-    append(into, data);
-    return into.toString();
+    var bytes = new ByteArrayOutputStream();
+    try (JsonGenerator out = JSON.createGenerator(ObjectWriteContext.empty(), bytes)) {
+      write(out, data);
+    }
+    // The YAML output quotes its strings as JSON, and YAML forbids a literal DEL character.
+    return bytes.toString(UTF_8).replace("\u007f", "\\u007f");
   }
 
-  private static void append(StringBuilder into, @Nullable Object data) {
+  private static void write(JsonGenerator out, @Nullable Object data) {
     switch (data) {
-      case null -> into.append("null");
-      case Map<?, ?> map -> appendMap(into, map);
-      case List<?> list -> appendList(into, list);
-      case Number number -> into.append(number);
-      case Boolean truth -> into.append(truth);
-      default -> appendString(into, data.toString());
-    }
-  }
-
-  private static void appendMap(StringBuilder into, Map<?, ?> map) {
-    into.append('{');
-    for (Iterator<? extends Map.Entry<?, ?>> i = map.entrySet().iterator(); i.hasNext(); ) {
-      Map.Entry<?, ?> entry = i.next();
-      appendString(into, String.valueOf(entry.getKey()));
-      into.append(':');
-      append(into, entry.getValue());
-      into.append(i.hasNext() ? "," : "");
-    }
-    into.append('}');
-  }
-
-  private static void appendList(StringBuilder into, List<?> list) {
-    into.append('[');
-    for (Iterator<?> i = list.iterator(); i.hasNext(); ) {
-      append(into, i.next());
-      into.append(i.hasNext() ? "," : "");
-    }
-    into.append(']');
-  }
-
-  public static void appendString(StringBuilder into, String text) {
-    into.append('"');
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      switch (c) {
-        case '"' -> into.append("\\\"");
-        case '\\' -> into.append("\\\\");
-        case '\n' -> into.append("\\n");
-        case '\r' -> into.append("\\r");
-        case '\t' -> into.append("\\t");
-        default -> {
-          if (c < 0x20 || c == 0x7f || Character.isSurrogate(c) && !isPaired(text, i)) {
-            into.append(String.format(Locale.ROOT, "\\u%04x", (int) c));
-          } else {
-            into.append(c);
-          }
-        }
+      case null -> out.writeNull();
+      case Map<?, ?> map -> {
+        out.writeStartObject();
+        map.forEach((name, value) -> write(out.writeName(String.valueOf(name)), value));
+        out.writeEndObject();
       }
+      case List<?> list -> {
+        out.writeStartArray();
+        list.forEach(item -> write(out, item));
+        out.writeEndArray();
+      }
+      case Number number -> out.writeNumber(number.toString());
+      case Boolean truth -> out.writeBoolean(truth);
+      default -> out.writeString(data.toString());
     }
-    into.append('"');
-  }
-
-  private static boolean isPaired(String text, int i) {
-    return Character.isHighSurrogate(text.charAt(i))
-        ? i + 1 < text.length() && Character.isLowSurrogate(text.charAt(i + 1))
-        : i > 0 && Character.isHighSurrogate(text.charAt(i - 1));
   }
 }

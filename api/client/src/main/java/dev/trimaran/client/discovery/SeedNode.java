@@ -14,6 +14,7 @@ import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Rejected;
 import dev.trimaran.client.transport.ClientConfigs;
 import dev.trimaran.client.transport.HttpConnection;
+import dev.trimaran.client.transport.JsonTrees;
 import dev.trimaran.client.transport.TransportErrors;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvClientConfig;
@@ -115,7 +116,7 @@ public final class SeedNode {
         && TransportErrors.acceptsTls(address)) {
       throw config.advise(TransportErrors.tlsRequired(address));
     }
-    return JsonObjects.read(response.body());
+    return JsonTrees.object(response.body());
   }
 
   /** Returns whether the node runs a system. All members of a cluster run the same systems. */
@@ -261,7 +262,7 @@ public final class SeedNode {
       var gateway =
           new HttpConnection(
               config.addresses().getFirst(), config.credentials().withoutLogin(), config.timeout());
-      if (JsonObjects.read(gateway.post("/v3/cluster/member/list", "{}").body()).get("members")
+      if (JsonTrees.object(gateway.post("/v3/cluster/member/list", "{}").body()).get("members")
           instanceof List<?> members) {
         return members.stream()
             .flatMap(member -> list(((Map<?, ?>) member).get("clientURLs")).stream())

@@ -1,16 +1,16 @@
 package dev.trimaran.admin.connection.kv;
 
-import java.util.function.Function;
-import dev.trimaran.raft.client.etcd.StatusResponse;
-import dev.trimaran.raft.client.KvClient;
-import dev.trimaran.client.transport.ClientConfigs;
 import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.transport.ClientConfigs;
+import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.KvException;
+import dev.trimaran.raft.client.etcd.StatusResponse;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** The status reported by one endpoint, or the reason why it did not respond. */
 public sealed interface EndpointStatus {
@@ -41,7 +41,8 @@ public sealed interface EndpointStatus {
   }
 
   /** Requests the status of all endpoints concurrently, each with a client of its own. */
-  static Map<String, EndpointStatus> ofEach(KvClientConfig config, Function<KvClientConfig, KvClient> connect) {
+  static Map<String, EndpointStatus> ofEach(
+      KvClientConfig config, Function<KvClientConfig, KvClient> connect) {
     Map<String, KvClient> clients = new LinkedHashMap<>();
     try {
       // All clients exist before the first timeout starts, because loading gRPC is slow.

@@ -1,7 +1,5 @@
 package dev.trimaran.admin.connection.kv;
 
-import java.util.function.Function;
-import java.util.concurrent.CompletableFuture;
 import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.kv.GrpcLogin;
@@ -19,6 +17,8 @@ import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * Sends requests to the key-value store or to etcd, and converts their failures. An instance holds
@@ -70,7 +70,8 @@ public final class KvConnection {
    * failures to {@link #error}.
    */
   public KvClient openRequiringLeader() {
-    return KvClient.connectRequiringLeader(clientConfig(), ClientConfigs.kvSecurity(config.credentials()));
+    return KvClient.connectRequiringLeader(
+        clientConfig(), ClientConfigs.kvSecurity(config.credentials()));
   }
 
   /** Returns the client configuration with the endpoints and the timeout. */

@@ -2,7 +2,7 @@ package dev.trimaran.admin.local.fault;
 
 import dev.trimaran.admin.local.directory.WritableDirectory;
 import dev.trimaran.admin.text.Json;
-import dev.trimaran.admin.text.JsonReader;
+import dev.trimaran.client.transport.JsonTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +29,7 @@ record FaultLog(Path directory) {
 
   private static List<?> read(Path file) {
     try {
-      return JsonReader.read(Files.readAllBytes(file)) instanceof List<?> all ? all : List.of();
+      return JsonTrees.array(Files.readString(file));
     } catch (IOException ignored) {
       return List.of(); // A missing or damaged log must not prevent a fault from being healed.
     }

@@ -1,25 +1,19 @@
 package dev.trimaran.admin.local.process;
 
-import dev.trimaran.raft.client.KvClient;
-import dev.trimaran.admin.connection.kv.KvConnection;
-import dev.trimaran.client.config.ServiceConfig;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.trimaran.admin.connection.kv.EndpointStatus;
-import dev.trimaran.admin.connection.kv.EtcdCall;
-import dev.trimaran.admin.connection.kv.EtcdClient;
-import dev.trimaran.admin.connection.kv.EtcdMessage;
+import dev.trimaran.admin.connection.kv.KvConnection;
 import dev.trimaran.admin.local.directory.WritableDirectory;
 import dev.trimaran.admin.local.layout.Layout;
 import dev.trimaran.admin.local.layout.Layout.Member;
 import dev.trimaran.admin.member.WaitLimit;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Service;
+import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.transport.HttpConnection;
 import dev.trimaran.client.transport.TransportErrors;
-import dev.trimaran.raft.client.KvClientConfig;
+import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvException;
 import java.io.IOException;
 import java.time.Duration;
@@ -158,7 +152,8 @@ public final class Readiness {
   private record Probe(Member member, KvConnection connection) {
 
     static Probe of(Member member, Credentials credentials) {
-      var config = new ServiceConfig(List.of(member.client()), credentials, attemptTimeout(credentials));
+      var config =
+          new ServiceConfig(List.of(member.client()), credentials, attemptTimeout(credentials));
       return new Probe(member, new KvConnection(config));
     }
 

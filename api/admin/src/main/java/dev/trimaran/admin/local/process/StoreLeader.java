@@ -1,13 +1,13 @@
 package dev.trimaran.admin.local.process;
 
-import dev.trimaran.raft.client.KvClient;
-import dev.trimaran.client.transport.ClientConfigs;
 import dev.trimaran.admin.connection.kv.EndpointStatus;
 import dev.trimaran.admin.local.layout.ClusterDirectory;
 import dev.trimaran.admin.local.layout.Layout.Member;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Service;
+import dev.trimaran.client.transport.ClientConfigs;
 import dev.trimaran.client.transport.HttpConnection;
+import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.KvException;
 import java.io.IOException;
@@ -34,9 +34,7 @@ public final class StoreLeader {
       Member member, EndpointStatus status, Credentials credentials, Duration timeout) {
     return switch (status) {
       case EndpointStatus.Answer answer ->
-          answer.isLeader()
-              ? OptionalLong.of(answer.status().getRaftTerm())
-              : OptionalLong.empty();
+          answer.isLeader() ? OptionalLong.of(answer.status().getRaftTerm()) : OptionalLong.empty();
       case EndpointStatus.NoAnswer(KvException reason) ->
           reason.kind() == KvException.Kind.DENIED
               ? fromMetrics(member, credentials, timeout)
@@ -80,7 +78,9 @@ public final class StoreLeader {
     Credentials credentials = cluster.credentials(Service.KV);
     KvClientConfig all = KvClientConfig.of(raftMembers.stream().map(Member::client).toList());
     Map<String, EndpointStatus> statuses =
-        EndpointStatus.ofEach(all.withTimeout(timeout), one -> KvClient.connectRequiringLeader(one, ClientConfigs.kvSecurity(credentials)));
+        EndpointStatus.ofEach(
+            all.withTimeout(timeout),
+            one -> KvClient.connectRequiringLeader(one, ClientConfigs.kvSecurity(credentials)));
     TreeMap<Long, String> leaders = new TreeMap<>();
     for (Member member : raftMembers) {
       EndpointStatus status = Objects.requireNonNull(statuses.get(member.client()));

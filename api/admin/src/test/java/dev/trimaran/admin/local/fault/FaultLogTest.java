@@ -1,9 +1,8 @@
 package dev.trimaran.admin.local.fault;
 
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.admin.text.JsonReader;
+import dev.trimaran.client.transport.JsonTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +18,7 @@ class FaultLogTest {
   private List<?> addTo(String content) throws IOException {
     Path file = Files.writeString(directory.resolve(FaultLog.FILE), content);
     new FaultLog(directory).add(new FaultLog.Entry(1_800_000_000_000L, "cut", "n1", "n2", 30));
-    return (List<?>) requireNonNull(JsonReader.read(Files.readAllBytes(file)));
+    return JsonTrees.array(Files.readString(file));
   }
 
   @Test
