@@ -41,7 +41,11 @@ public final class InProcessCluster implements AutoCloseable {
   }
 
   static InProcessCluster keyValueStore(Path directory) throws IOException {
-    return new InProcessCluster("kv", directory, 1);
+    return keyValueStore(directory, 1);
+  }
+
+  static InProcessCluster keyValueStore(Path directory, int size) throws IOException {
+    return new InProcessCluster("kv", directory, size);
   }
 
   public static InProcessCluster eventStore(Path directory, int size) throws IOException {
@@ -99,6 +103,10 @@ public final class InProcessCluster implements AutoCloseable {
   /** Returns the components of a running node of the event store. */
   public EventServer.Parts parts() {
     return Objects.requireNonNull(nodes.getFirst().events()).parts();
+  }
+
+  void stopLastNode() {
+    nodes.removeLast().close();
   }
 
   /** Stops the leader of the event store. */
