@@ -22,8 +22,13 @@ class LeaderlessNodeTest {
           "the node knows no leader",
           () -> cluster.attempt("status").out().contains("etcdserver: no leader"));
 
-      assertThat(cluster.attempt("kv get color --serializable").success()).isEqualTo("color\nred\n");
-      cluster.attempt("kv put color blue --timeout 2").assertFails(1, "none of them knows a leader");
+      assertThat(cluster.attempt("status").err())
+          .containsPattern("127.0.0.1:\\d+: Connection refused\n");
+      assertThat(cluster.attempt("kv get color --serializable").success())
+          .isEqualTo("color\nred\n");
+      cluster
+          .attempt("kv put color blue --timeout 2")
+          .assertFails(1, "none of them knows a leader");
     }
   }
 }

@@ -12,6 +12,7 @@ import dev.trimaran.client.config.Service;
 import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Denied;
+import dev.trimaran.client.kv.RequestErrors;
 import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.KvException;
 import dev.trimaran.raft.client.etcd.StatusResponse;
@@ -143,7 +144,7 @@ public final class StatusCommand extends ConsoleCommand implements IExitCodeGene
         String message =
             error instanceof TrimaranException.Unreachable unreachable && unreachable.isTls()
                 ? error.message()
-                : report.getKey() + ": " + checks.orElse(reason.text());
+                : report.getKey() + ": " + checks.orElse(RequestErrors.reason(reason));
         String hint =
             checks.isPresent()
                 ? "check that a majority of the members is running, and see the node's log"
@@ -201,7 +202,8 @@ public final class StatusCommand extends ConsoleCommand implements IExitCodeGene
       }
       switch (report) {
         case EndpointStatus.Answer answer -> describe(node, answer);
-        case EndpointStatus.NoAnswer(KvException reason) -> node.put("unreachable", reason.text());
+        case EndpointStatus.NoAnswer(KvException reason) ->
+            node.put("unreachable", RequestErrors.reason(reason));
       }
       nodes.add(node);
     });

@@ -89,13 +89,18 @@ public final class RequestErrors {
     return switch (failure.kind()) {
       case UNREACHABLE ->
           TrimaranException.unreachable(
-                  "cannot reach " + String.join(", ", endpoints) + ": " + failure.text(), "")
+                  "cannot reach " + String.join(", ", endpoints) + ": " + reason(failure), "")
               .withHint(Phrase.CHECK_NODES);
       case UNAVAILABLE -> unavailable(failure.text());
       case REFUSED -> rejected(failure);
       case DENIED -> denied(failure);
       case NO_ANSWER -> unanswered(failure, endpoints);
     };
+  }
+
+  /** Returns the text of a failure, without the system call and address of a refused connection. */
+  public static String reason(KvException failure) {
+    return failure.text().replaceFirst(".*(Connection refused).*", "$1");
   }
 
   /** Returns the error for a failed login or a missing permission. */

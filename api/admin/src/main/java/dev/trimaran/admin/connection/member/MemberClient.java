@@ -7,6 +7,7 @@ import dev.trimaran.client.failure.Phrase;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Rejected;
 import dev.trimaran.client.kv.GrpcLogin;
+import dev.trimaran.client.kv.RequestErrors;
 import dev.trimaran.client.transport.GrpcChannels;
 import dev.trimaran.client.transport.TransportErrors;
 import dev.trimaran.raft.client.KvException;
@@ -192,7 +193,7 @@ public final class MemberClient implements AutoCloseable {
   }
 
   private static TrimaranException unreachable(String addresses, KvException failure) {
-    String reason = failure.text().replaceFirst(".*(Connection refused).*", "$1");
+    String reason = RequestErrors.reason(failure);
     return TrimaranException.unreachable(
             "cannot get the member list from " + addresses + ": " + reason, "")
         .withHint(Phrase.CHECK_MEMBERS);

@@ -11,6 +11,7 @@ import dev.trimaran.client.config.Service;
 import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.kv.RequestErrors;
 import dev.trimaran.client.transport.HttpConnection;
 import dev.trimaran.client.transport.TransportErrors;
 import dev.trimaran.raft.client.KvClient;
@@ -181,7 +182,7 @@ public final class Readiness {
         if (probe.isLearner()) {
           return; // A learner serves no linearizable reads.
         }
-        checkAndSleep(probe.member(), e.text(), attempts);
+        checkAndSleep(probe.member(), RequestErrors.reason(e), attempts);
       }
     }
   }
@@ -233,7 +234,7 @@ public final class Readiness {
         }
         if (status instanceof EndpointStatus.NoAnswer(KvException e)
             && !cluster.isRemoved(probe.member())) {
-          checkAndSleep(probe.member(), e.text(), attempts);
+          checkAndSleep(probe.member(), RequestErrors.reason(e), attempts);
         }
       }
       checkAndSleep(layout.members().getFirst(), "no leader", attempts);
