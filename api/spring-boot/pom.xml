@@ -13,7 +13,7 @@
 
   <properties>
     <module.name>dev.trimaran.spring</module.name>
-    <javadoc.sources>(?!spring.(lifecycle|health|graph|ssl)).+</javadoc.sources>
+    <javadoc.sources>(?!spring.(lifecycle|graph|ssl)).+</javadoc.sources>
   </properties>
 
   <!-- The application supplies Spring Boot and the Trimaran libraries that it uses. -->
@@ -91,13 +91,6 @@
     <dependency>
       <groupId>org.springframework.integration</groupId>
       <artifactId>spring-integration-core</artifactId>
-      <scope>provided</scope>
-    </dependency>
-    <!-- Spring Boot 3.5 has its types for health and cache metrics in this jar. -->
-    <dependency>
-      <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-actuator</artifactId>
-      <version>3.5.16</version>
       <scope>provided</scope>
     </dependency>
   </dependencies>

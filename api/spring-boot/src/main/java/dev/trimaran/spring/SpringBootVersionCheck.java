@@ -10,7 +10,7 @@ import org.springframework.context.ConfigurableApplicationContext;
  */
 final class SpringBootVersionCheck
     implements ApplicationContextInitializer<ConfigurableApplicationContext> {
-  private static final Pattern TOO_OLD = Pattern.compile("([12]|3\\.[0-4])\\..*");
+  private static final Pattern TOO_OLD = Pattern.compile("[1-3]\\..*");
 
   @Override
   public void initialize(ConfigurableApplicationContext context) {
@@ -20,7 +20,7 @@ final class SpringBootVersionCheck
   static void check(String version) {
     if (TOO_OLD.matcher(version).matches()) {
       throw new IllegalStateException(
-          "trimaran-spring-boot-starter needs Spring Boot 3.5.16, 4.1 or later, but the application has "
+          "trimaran-spring-boot-starter needs Spring Boot 4.1 or later, but the application has "
               + version
               + "; upgrade Spring Boot");
     }

@@ -98,9 +98,9 @@ class ClusterStartupTest {
 
   @Test
   void namesTheRequiredSpringBoot() {
-    List.of("3.5.16", "4.1.0", "10.0.0").forEach(SpringBootVersionCheck::check);
-    assertThatThrownBy(() -> SpringBootVersionCheck.check("3.4.9"))
-        .hasMessageContaining("needs Spring Boot 3.5.16");
+    List.of("4.1.0", "4.2.1", "10.0.0").forEach(SpringBootVersionCheck::check);
+    assertThatThrownBy(() -> SpringBootVersionCheck.check("3.5.16"))
+        .hasMessageContaining("needs Spring Boot 4.1 or later, but the application has 3.5.16");
   }
 
   static class Fallback implements CachingConfigurer {

@@ -7,16 +7,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.FactoryBean;
-import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.BeanPostProcessor;
-import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
-import org.springframework.scheduling.config.TaskManagementConfigUtils;
 
 @Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
@@ -76,24 +73,6 @@ class IgnoredJobsTest {
             assertThat(context)
                 .getFailure()
                 .hasMessageContaining("several beans process @Scheduled"));
-  }
-
-  /** Spring 6 and 7 name the processor differently. */
-  @Test
-  void findsTheSchedulingProcessorUnderAnyName(CapturedOutput output) {
-    remote
-        .withBean(Reports.class)
-        .withBean(
-            BeanFactoryPostProcessor.class,
-            () ->
-                beans -> {
-                  var registry = (BeanDefinitionRegistry) beans;
-                  String name = TaskManagementConfigUtils.SCHEDULED_ANNOTATION_PROCESSOR_BEAN_NAME;
-                  registry.registerBeanDefinition("renamed", registry.getBeanDefinition(name));
-                  registry.removeBeanDefinition(name);
-                })
-        .run(context -> assertThat(context).hasNotFailed());
-    assertThat(output).doesNotContain("@OncePerCluster");
   }
 
   static class Factory implements FactoryBean<Reports> {

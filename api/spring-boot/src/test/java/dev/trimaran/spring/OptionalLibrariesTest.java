@@ -24,7 +24,7 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 @Tag("slow")
 class OptionalLibrariesTest {
   private static final String OPTIONAL =
-      "spring-integration|micrometer-(core|tracing)|spring-boot-(health|jdbc|sql|actuator)|"
+      "spring-integration|micrometer-(core|tracing)|spring-boot-(health|jdbc|sql)|"
           + "spring-(jdbc|tx|web|data)|HikariCP|"
           + "reactor-core|api/embedded|trimaran-embedded|";
 

@@ -28,11 +28,8 @@ import org.springframework.util.unit.DataSize;
  * default. Set {@code spring.cache.type} to use a different cache manager.
  */
 @AutoConfiguration(
-    beforeName = {ReplacedProvider.BOOT_3_METRICS, ReplacedProvider.BOOT_4_METRICS},
-    afterName = {
-      ReplacedProvider.BOOT_3 + "CacheAutoConfiguration",
-      ReplacedProvider.BOOT_4 + "CacheAutoConfiguration"
-    })
+    beforeName = ReplacedProvider.BOOT_METRICS,
+    afterName = ReplacedProvider.BOOT_CACHES)
 @AutoConfigureOrder(ReplacedProvider.ORDER)
 @ConditionalOnClass({Cache.class, CacheManager.class})
 @ConditionalOnBean(CacheAspectSupport.class)

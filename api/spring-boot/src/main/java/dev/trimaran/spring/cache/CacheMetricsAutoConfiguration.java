@@ -43,14 +43,4 @@ class CacheMetricsAutoConfiguration {
       return AdapterMeters::new;
     }
   }
-
-  @Configuration(proxyBeanMethods = false)
-  @ConditionalOnClass(org.springframework.boot.actuate.metrics.cache.CacheMeterBinderProvider.class)
-  static class OfEachInBoot3 {
-    @Bean
-    org.springframework.boot.actuate.metrics.cache.CacheMeterBinderProvider<CacheAdapter>
-        trimaranBoot3CacheMeterBinderProvider() {
-      return AdapterMeters::new;
-    }
-  }
 }

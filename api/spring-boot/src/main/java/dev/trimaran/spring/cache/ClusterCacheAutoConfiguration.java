@@ -21,11 +21,8 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 /** Stores Spring's caches in the cluster, instead of in the embedded cache of this process. */
 @AutoConfiguration(
     before = CacheManagerAutoConfiguration.class,
-    beforeName = {ReplacedProvider.BOOT_3_METRICS, ReplacedProvider.BOOT_4_METRICS},
-    afterName = {
-      ReplacedProvider.BOOT_3 + "CacheAutoConfiguration",
-      ReplacedProvider.BOOT_4 + "CacheAutoConfiguration"
-    })
+    beforeName = ReplacedProvider.BOOT_METRICS,
+    afterName = ReplacedProvider.BOOT_CACHES)
 @AutoConfigureOrder(ReplacedProvider.ORDER)
 @ConditionalOnClass(Trimaran.class)
 @ConditionalOnBean(CacheAspectSupport.class)

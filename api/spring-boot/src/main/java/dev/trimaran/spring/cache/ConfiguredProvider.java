@@ -82,9 +82,7 @@ final class ConfiguredProvider {
 
   private static List<String> settings(Binder binder, ConfigurableListableBeanFactory beans) {
     Stream<String> customizers =
-        CUSTOMIZERS.stream()
-            .flatMap(
-                type -> Stream.of(ReplacedProvider.BOOT_3 + type, ReplacedProvider.BOOT_4 + type));
+        CUSTOMIZERS.stream().map(type -> ReplacedProvider.BOOT_PACKAGE + type);
     return Stream.concat(
             PROPERTIES.stream().filter(name -> binder.bind(name, String.class).isBound()),
             Stream.concat(BEANS.stream(), customizers)

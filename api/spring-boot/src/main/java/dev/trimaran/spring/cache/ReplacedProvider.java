@@ -36,11 +36,9 @@ import org.springframework.core.type.AnnotationMetadata;
  * @param type the provider's value of {@code spring.cache.type}
  */
 record ReplacedProvider(String configuration, String type) {
-  static final String BOOT_3 = "org.springframework.boot.autoconfigure.cache.";
-  static final String BOOT_4 = "org.springframework.boot.cache.autoconfigure.";
-  static final String BOOT_3_METRICS =
-      "org.springframework.boot.actuate.autoconfigure.metrics.cache.CacheMetricsAutoConfiguration";
-  static final String BOOT_4_METRICS = BOOT_4 + "metrics.CacheMetricsAutoConfiguration";
+  static final String BOOT_PACKAGE = "org.springframework.boot.cache.autoconfigure.";
+  static final String BOOT_CACHES = BOOT_PACKAGE + "CacheAutoConfiguration";
+  static final String BOOT_METRICS = BOOT_PACKAGE + "metrics.CacheMetricsAutoConfiguration";
 
   /**
    * With the default order, the starter would move Spring Boot's configurations ahead of others.
@@ -49,7 +47,7 @@ record ReplacedProvider(String configuration, String type) {
 
   private static final String MANAGER = "cacheManager";
   private static final Pattern CONFIGURATION =
-      Pattern.compile("(?:" + BOOT_3 + "|" + BOOT_4 + ")(\\w+)CacheConfiguration");
+      Pattern.compile(BOOT_PACKAGE + "(\\w+)CacheConfiguration");
 
   static Optional<ReplacedProvider> find(ConfigurableListableBeanFactory beans) {
     return Stream.of(beans.getBeanDefinitionNames())

@@ -3,9 +3,6 @@ package dev.trimaran.spring.cluster;
 import dev.trimaran.client.Trimaran;
 import dev.trimaran.client.api.Statistics;
 import dev.trimaran.embedded.EmbeddedMember;
-import dev.trimaran.spring.health.Boot3Indicator;
-import dev.trimaran.spring.health.Boot4Indicator;
-import dev.trimaran.spring.health.OnBoot3Health;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.Map;
@@ -14,7 +11,6 @@ import java.util.function.ToDoubleFunction;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -30,26 +26,11 @@ import org.springframework.integration.support.locks.LockRegistry;
 @ConditionalOnSingleCandidate(Trimaran.class)
 class ClientFeaturesAutoConfiguration {
 
-  private static final String INTEGRATION_7 =
-      "org.springframework.integration.support.locks.DistributedLock";
-
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(LockRegistry.class)
-  @ConditionalOnMissingClass(INTEGRATION_7)
-  static class WithIntegration6 {
-    @Bean
-    @ConditionalOnMissingBean(LockRegistry.class)
-    ClusterLockRegistry trimaranLockRegistry(Trimaran trimaran) {
-      return new ClusterLockRegistry(trimaran);
-    }
-  }
-
-  @Configuration(proxyBeanMethods = false)
-  @ConditionalOnClass(name = INTEGRATION_7)
   static class WithIntegration {
     @Bean
     @ConditionalOnMissingBean(LockRegistry.class)
-    @SuppressWarnings("unchecked") // The registry returns a Lock.
     LockRegistry<Lock> trimaranLockRegistry(Trimaran trimaran) {
       return new ClusterLockRegistry(trimaran);
     }
@@ -62,7 +43,7 @@ class ClientFeaturesAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(name = "trimaranHealthIndicator")
     HealthIndicator trimaranHealthIndicator(Trimaran trimaran) {
-      return new Boot4Indicator(new ClusterHealth.OfClient(trimaran));
+      return new ClusterHealth.OfClient(trimaran);
     }
   }
 
@@ -74,29 +55,7 @@ class ClientFeaturesAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(name = "trimaranMemberHealthIndicator")
     HealthIndicator trimaranMemberHealthIndicator(EmbeddedMember member) {
-      return new Boot4Indicator(new ClusterHealth.OfMember(member));
-    }
-  }
-
-  @Configuration(proxyBeanMethods = false)
-  @OnBoot3Health("trimaran")
-  static class WithBoot3Health {
-    @Bean
-    @ConditionalOnMissingBean(name = "trimaranHealthIndicator")
-    Boot3Indicator trimaranHealthIndicator(Trimaran trimaran) {
-      return new Boot3Indicator(new ClusterHealth.OfClient(trimaran));
-    }
-  }
-
-  @Configuration(proxyBeanMethods = false)
-  @ConditionalOnClass(EmbeddedMember.class)
-  @ConditionalOnSingleCandidate(EmbeddedMember.class)
-  @OnBoot3Health("trimaran-member")
-  static class WithBoot3MemberHealth {
-    @Bean
-    @ConditionalOnMissingBean(name = "trimaranMemberHealthIndicator")
-    Boot3Indicator trimaranMemberHealthIndicator(EmbeddedMember member) {
-      return new Boot3Indicator(new ClusterHealth.OfMember(member));
+      return new ClusterHealth.OfMember(member);
     }
   }
 

@@ -3,38 +3,48 @@ package dev.trimaran.spring.cluster;
 import dev.trimaran.client.Trimaran;
 import dev.trimaran.embedded.EmbeddedMember;
 import dev.trimaran.embedded.MemberState;
-import dev.trimaran.spring.health.HealthCheck;
-import dev.trimaran.spring.health.HealthCheck.Result;
-import dev.trimaran.spring.health.HealthCheck.Status;
 import java.util.List;
-import java.util.Map;
+import org.springframework.boot.health.contributor.AbstractHealthIndicator;
+import org.springframework.boot.health.contributor.Health;
 
-/** The health checks of the client and of an embedded member. */
+/** The health indicators of the client and of an embedded member. */
 final class ClusterHealth {
   private ClusterHealth() {}
 
-  record OfClient(Trimaran client) implements HealthCheck {
+  static final class OfClient extends AbstractHealthIndicator {
+    private final Trimaran client;
+
+    OfClient(Trimaran client) {
+      this.client = client;
+    }
+
     @Override
-    public Result run() {
+    protected void doHealthCheck(Health.Builder health) {
       List<String> problems = client.health().problems();
-      return problems.isEmpty()
-          ? new Result(Status.UP, Map.of())
-          : new Result(Status.DOWN, Map.of("problems", problems));
+      if (problems.isEmpty()) {
+        health.up();
+      } else {
+        health.down().withDetail("problems", problems);
+      }
     }
   }
 
-  record OfMember(EmbeddedMember member) implements HealthCheck {
+  static final class OfMember extends AbstractHealthIndicator {
+    private final EmbeddedMember member;
+
+    OfMember(EmbeddedMember member) {
+      this.member = member;
+    }
+
     @Override
-    public Result run() {
-      return switch (member.state()) {
-        case MemberState.Running() -> new Result(Status.UP, Map.of());
-        case MemberState.ClientOnly() -> new Result(Status.UP, Map.of("state", "client only"));
-        case MemberState.Starting() ->
-            new Result(Status.OUT_OF_SERVICE, Map.of("state", "starting"));
-        case MemberState.Closed() -> new Result(Status.OUT_OF_SERVICE, Map.of("state", "closed"));
-        case MemberState.Failed(var cause) ->
-            new Result(Status.DOWN, Map.of("error", cause.toString()));
-      };
+    protected void doHealthCheck(Health.Builder health) {
+      switch (member.state()) {
+        case MemberState.Running() -> health.up();
+        case MemberState.ClientOnly() -> health.up().withDetail("state", "client only");
+        case MemberState.Starting() -> health.outOfService().withDetail("state", "starting");
+        case MemberState.Closed() -> health.outOfService().withDetail("state", "closed");
+        case MemberState.Failed(var cause) -> health.down().withDetail("error", cause.toString());
+      }
     }
   }
 }

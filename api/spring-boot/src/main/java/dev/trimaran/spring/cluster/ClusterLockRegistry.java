@@ -10,8 +10,7 @@ import org.springframework.util.ClassUtils;
  * Spring Integration's view of the cluster's locks. It stores nothing, because the client's views
  * of one name share their hold count.
  */
-@SuppressWarnings("rawtypes") // The interface has no type parameter before Spring Integration 7.
-final class ClusterLockRegistry implements LockRegistry {
+final class ClusterLockRegistry implements LockRegistry<Lock> {
   private final Trimaran trimaran;
 
   ClusterLockRegistry(Trimaran trimaran) {

@@ -1,7 +1,6 @@
 package dev.trimaran.spring.events;
 
 import dev.trimaran.events.toolkit.log.EventLog;
-import dev.trimaran.spring.health.Boot4Indicator;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -18,10 +17,10 @@ import org.springframework.context.annotation.Bean;
 @ConditionalOnBean(EventLog.class)
 @ConditionalOnEnabledHealthIndicator("event-log")
 class EventLogHealthAutoConfiguration
-    extends CompositeHealthContributorConfiguration<Boot4Indicator, EventLog> {
+    extends CompositeHealthContributorConfiguration<EventLogHealth, EventLog> {
 
   EventLogHealthAutoConfiguration() {
-    super(log -> new Boot4Indicator(new EventLogHealth(log)));
+    super(EventLogHealth::new);
   }
 
   @Bean

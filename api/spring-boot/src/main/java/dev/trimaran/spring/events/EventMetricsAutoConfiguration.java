@@ -14,10 +14,8 @@ import org.springframework.context.annotation.Bean;
  * Micrometer.
  */
 @AutoConfiguration(
-    afterName = {
-      "org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration",
-      "org.springframework.boot.actuate.autoconfigure.metrics.CompositeMeterRegistryAutoConfiguration"
-    })
+    afterName =
+        "org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration")
 @ConditionalOnClass({ProjectionListener.class, MeterRegistry.class})
 @ConditionalOnBean(MeterRegistry.class)
 class EventMetricsAutoConfiguration {

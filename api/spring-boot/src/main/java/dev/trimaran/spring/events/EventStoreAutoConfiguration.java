@@ -48,10 +48,7 @@ import org.springframework.util.Assert;
  */
 @AutoConfiguration(
     after = ClusterEventLogAutoConfiguration.class,
-    afterName = {
-      "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",
-      "org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration"
-    })
+    afterName = "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration")
 @ConditionalOnClass(EventLog.class)
 @EnableConfigurationProperties(EventStoreProperties.class)
 class EventStoreAutoConfiguration {

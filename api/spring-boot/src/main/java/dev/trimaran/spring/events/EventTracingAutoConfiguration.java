@@ -24,10 +24,8 @@ import org.springframework.util.function.SingletonSupplier;
  * Passes a command's trace and the application's metadata to the workers that follow its events.
  */
 @AutoConfiguration(
-    afterName = {
-      "org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration",
-      "org.springframework.boot.actuate.autoconfigure.observation.ObservationAutoConfiguration"
-    })
+    afterName =
+        "org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration")
 @ConditionalOnClass(EventStore.class)
 class EventTracingAutoConfiguration {
 

@@ -6,27 +6,31 @@ import dev.trimaran.events.toolkit.projection.ProjectionException;
 import dev.trimaran.events.toolkit.projection.RunningProjection;
 import dev.trimaran.events.toolkit.status.Lag;
 import dev.trimaran.events.toolkit.status.WorkerException;
-import dev.trimaran.spring.health.HealthCheck;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.health.contributor.AbstractHealthIndicator;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.Status;
 
 /**
  * Is down if a worker has stopped or hangs, or if a projection waits for the rebuild that a start
  * can perform. Anything else, such as a failed event, a superseded projection or an outage, appears
  * only in the details, because restarting the application would not help.
  */
-record WorkersHealth(ConfigurableListableBeanFactory beans, LagDetails lagDetails)
-    implements HealthCheck {
+final class WorkersHealth extends AbstractHealthIndicator {
+  private final ConfigurableListableBeanFactory beans;
+  private final LagDetails lagDetails = new LagDetails();
+
   WorkersHealth(ConfigurableListableBeanFactory beans) {
-    this(beans, new LagDetails());
+    this.beans = beans;
   }
 
   @Override
-  public HealthCheck.Result run() {
+  protected void doHealthCheck(Health.Builder health) {
     Map<String, Optional<? extends Throwable>> failures = new LinkedHashMap<>();
     Map<String, Supplier<Optional<Lag>>> lags = new LinkedHashMap<>();
     for (HandlerWorker worker :
@@ -44,16 +48,14 @@ record WorkersHealth(ConfigurableListableBeanFactory beans, LagDetails lagDetail
       failures.put("process " + worker.name(), worker.failure());
       lags.put("process " + worker.name(), worker::lag);
     }
-    Map<String, Object> details = new LinkedHashMap<>();
     failures.forEach((worker, failure) ->
-        details.put(worker, failure.map(Throwable::toString).orElse("running")));
+        health.withDetail(worker, failure.map(Throwable::toString).orElse("running")));
     if (!lags.isEmpty()) {
-      details.put("lag", lagDetails.of(lags));
+      health.withDetail("lag", lagDetails.of(lags));
     }
     boolean isDown =
         failures.values().stream().flatMap(Optional::stream).anyMatch(WorkersHealth::needsRestart);
-    return new HealthCheck.Result(
-        isDown ? HealthCheck.Status.DOWN : HealthCheck.Status.UP, details);
+    health.status(isDown ? Status.DOWN : Status.UP);
   }
 
   /** Adds the workers that the application has started as beans. */

@@ -1,7 +1,6 @@
 package dev.trimaran.spring.events;
 
 import dev.trimaran.events.toolkit.log.EventLog;
-import dev.trimaran.spring.health.Boot4Indicator;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -22,7 +21,7 @@ class WorkersHealthAutoConfiguration {
   @Bean
   @Fallback
   @ConditionalOnMissingBean(name = {"eventWorkersHealthIndicator", "eventWorkersHealthContributor"})
-  Boot4Indicator eventWorkersHealthIndicator(ConfigurableListableBeanFactory beans) {
-    return new Boot4Indicator(new WorkersHealth(beans));
+  WorkersHealth eventWorkersHealthIndicator(ConfigurableListableBeanFactory beans) {
+    return new WorkersHealth(beans);
   }
 }

@@ -20,7 +20,7 @@ import org.springframework.util.ReflectionUtils;
  * stores an unloaded one, and reads it back as Hibernate's own detached placeholder, which throws
  * when it is used and is left unchanged by {@code merge}.
  *
- * <p>Hibernate is called by reflection, because applications bring version 6, version 7 or none.
+ * <p>Hibernate is called by reflection, because it is optional.
  */
 record LazyAssociations(BeanFactory beans) implements Form {
   private static final Class<?> HIBERNATE = optional("org.hibernate.Hibernate");

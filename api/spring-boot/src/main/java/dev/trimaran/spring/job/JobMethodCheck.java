@@ -77,10 +77,7 @@ final class JobMethodCheck implements BeanPostProcessor, PriorityOrdered {
     return bean;
   }
 
-  /**
-   * Finds the processors of {@code Scheduled} by type, because Spring 6 and 7 name the bean
-   * differently.
-   */
+  /** Returns the names of the beans that process {@code Scheduled}. */
   static List<String> processors(ConfigurableListableBeanFactory beans) {
     return List.of(
         beans.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, true, false));

@@ -116,7 +116,7 @@ final class JobMethods implements MergedBeanDefinitionPostProcessor, Ordered {
   private static <T extends AccessibleObject> T accessible(@Nullable T member) {
     if (member == null || !member.trySetAccessible()) {
       throw new IllegalStateException(
-          "@OncePerCluster supports Spring Framework 6.2 to 7.1, but the application has "
+          "@OncePerCluster supports Spring Framework 7.0 and 7.1, but the application has "
               + SpringVersion.getVersion()
               + "; upgrade Trimaran");
     }

@@ -13,7 +13,6 @@ import dev.trimaran.events.toolkit.projection.Projection;
 import dev.trimaran.events.toolkit.projection.Projector;
 import dev.trimaran.events.toolkit.projection.RunningProjection;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
-import dev.trimaran.spring.health.HealthCheck;
 import dev.trimaran.testsupport.Await;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManagerFactory;
@@ -24,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
@@ -31,6 +31,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceInitializationAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -124,8 +126,8 @@ class ReadModelSetupTest {
         .query("SELECT id FROM " + table, (row, n) -> row.getString(1));
   }
 
-  private static HealthCheck.Result health(ConfigurableApplicationContext context) {
-    return new WorkersHealth(context.getBeanFactory()).run();
+  private static Health health(ConfigurableApplicationContext context) {
+    return Objects.requireNonNull(new WorkersHealth(context.getBeanFactory()).health());
   }
 
   @Test
@@ -158,8 +160,7 @@ class ReadModelSetupTest {
               "the checkpoint passes",
               () -> Projector.list(database).getFirst().position() > position);
         });
-    release(1)
-        .run(context -> assertThat(health(context).status()).isEqualTo(HealthCheck.Status.DOWN));
+    release(1).run(context -> assertThat(health(context).getStatus()).isEqualTo(Status.DOWN));
     release(1).withPropertyValues(REBUILD).run(context -> listAndAwait(context, "books", "b2"));
     assertThat(ids("books")).containsExactlyInAnyOrder("b1", "b2");
   }
@@ -218,7 +219,7 @@ class ReadModelSetupTest {
               .run(next -> {
                 listAndAwait(next, "books", "b3");
                 Await.asserted(() -> assertThat(health(old).toString()).contains("superseded"));
-                assertThat(health(old).status()).isEqualTo(HealthCheck.Status.UP);
+                assertThat(health(old).getStatus()).isEqualTo(Status.UP);
               });
         });
     assertThat(ids("books")).containsExactly("b1", "b2", "b3");
@@ -227,8 +228,7 @@ class ReadModelSetupTest {
   @Test
   void byDefaultAnOutdatedProjectionWaitsAndHealthIsDown() {
     release(1).run(context -> listAndAwait(context, "books", "b1"));
-    release(2)
-        .run(context -> assertThat(health(context).status()).isEqualTo(HealthCheck.Status.DOWN));
+    release(2).run(context -> assertThat(health(context).getStatus()).isEqualTo(Status.DOWN));
     assertThat(Projector.list(database).getFirst().version()).isEqualTo(1);
   }
 

@@ -19,16 +19,18 @@ import dev.trimaran.events.toolkit.projection.RunningProjection;
 import dev.trimaran.events.toolkit.projection.SqlProjection;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.subscription.Backoff;
-import dev.trimaran.spring.health.HealthCheck;
 import dev.trimaran.testsupport.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
 
@@ -139,10 +141,9 @@ class RunningBeansTest {
 
           assertThat(Await.value("the failure", broken::failure))
               .hasMessageContaining("has stopped");
-          HealthCheck.Result health = new WorkersHealth(context.getBeanFactory()).run();
-          assertThat(health.status())
-              .as("a restart would not help")
-              .isEqualTo(HealthCheck.Status.UP);
+          Health health =
+              Objects.requireNonNull(new WorkersHealth(context.getBeanFactory()).health());
+          assertThat(health.getStatus()).as("a restart would not help").isEqualTo(Status.UP);
           assertThat(health.toString()).contains("has stopped at an event");
         });
   }

@@ -16,7 +16,6 @@ import dev.trimaran.events.toolkit.snapshot.SnapshotPolicy;
 import dev.trimaran.events.toolkit.snapshot.Snapshots;
 import dev.trimaran.events.toolkit.subscription.Backoff;
 import dev.trimaran.events.toolkit.worker.core.Settings;
-import dev.trimaran.spring.health.Boot4Indicator;
 import dev.trimaran.testsupport.Await;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -62,7 +61,7 @@ class WorkersInSpringTest {
 
   private static Health health(ApplicationContext context) {
     return Objects.requireNonNull(
-        context.getBean("eventWorkersHealthIndicator", Boot4Indicator.class).health());
+        context.getBean("eventWorkersHealthIndicator", WorkersHealth.class).health());
   }
 
   private static double processGauge(ApplicationContext context, String name) {

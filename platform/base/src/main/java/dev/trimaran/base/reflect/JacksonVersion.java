@@ -22,8 +22,7 @@ public final class JacksonVersion {
     } catch (ClassNotFoundException | LinkageError e) {
       throw new LinkageError(
           ("Jackson 3.%s needs com.fasterxml.jackson.core:jackson-annotations 2.%s or later, but the"
-                  + " application has an older version; raise that version, or use Spring Boot 3.5.16,"
-                  + " 4.1 or later")
+                  + " application has an older version; raise that version")
               .formatted(minor, ANNOTATIONS_OF_3_0 + minor),
           e);
     }

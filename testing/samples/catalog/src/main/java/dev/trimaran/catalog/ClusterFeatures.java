@@ -12,18 +12,17 @@ import org.springframework.integration.support.locks.LockRegistry;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** Uses the starter's other features, whose Spring types differ between Spring Boot 3.5 and 4. */
+/** Uses the starter's jobs, locks, maps and event store. */
 @Configuration(proxyBeanMethods = false)
 @Profile("features")
 @EnableScheduling
-@SuppressWarnings("rawtypes") // LockRegistry has no type parameter in Spring Boot 3.5.
 class ClusterFeatures {
   record Counted(int number) {}
 
   private final Trimaran trimaran;
-  private final LockRegistry locks;
+  private final LockRegistry<Lock> locks;
 
-  ClusterFeatures(Trimaran trimaran, LockRegistry locks) {
+  ClusterFeatures(Trimaran trimaran, LockRegistry<Lock> locks) {
     this.trimaran = trimaran;
     this.locks = locks;
   }
