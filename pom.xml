@@ -74,13 +74,17 @@
          The plugin would replace any slash or backslash in it. -->
     <javadoc.sources>none</javadoc.sources>
     <netty.version>4.2.22.Final</netty.version>
-    <!-- gRPC 1.86 needs a class that is missing in Netty 4.2.15, which applications may still have. -->
-    <grpc.version>1.85.1</grpc.version>
+    <grpc.version>1.86.0</grpc.version>
     <protobuf.version>4.37.1</protobuf.version>
     <!-- Applications supply their own protobuf runtime. Code from this protoc works with 3.25 and 4, as gRPC's does. -->
     <protoc.version>3.25.9</protoc.version>
     <commonmark.version>0.33.0</commonmark.version>
-    <spring-boot.version>4.1.0</spring-boot.version>
+    <!-- Applications on Spring Boot get the older Jackson that Boot manages. .ci/check-applications runs with it. -->
+    <jackson.version>3.3.1</jackson.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
+    <spring.version>7.1.1</spring.version>
+    <spring-integration.version>7.2.1</spring-integration.version>
+    <micrometer-tracing.version>1.8.1</micrometer-tracing.version>
     <!-- The number of JVMs in which a module runs test classes concurrently. -->
     <test.jvms>1</test.jvms>
     <!-- Disables the optimizing JIT compiler, because quick tests finish too soon to benefit from it. -->
@@ -152,7 +156,8 @@
         <artifactId>awaitility</artifactId>
         <version>4.4.1</version>
       </dependency>
-      <!-- Tests: Caffeine's simulator provides traces, and eviction policies for comparison -->
+      <!-- Tests: Caffeine's simulator provides traces, and eviction policies for comparison. Version 3.3 is compiled
+           for Java 26, so HitRatioTest could not load it. -->
       <dependency>
         <groupId>com.github.ben-manes.caffeine</groupId>
         <artifactId>simulator</artifactId>
@@ -164,11 +169,11 @@
         <artifactId>config</artifactId>
         <version>1.4.10</version>
       </dependency>
-      <!-- Tests: required by Caffeine's simulator. This is the version that gRPC depends on. -->
+      <!-- Required by gRPC, which uses the Android edition, and by Caffeine's simulator -->
       <dependency>
         <groupId>com.google.guava</groupId>
         <artifactId>guava</artifactId>
-        <version>33.6.0-android</version>
+        <version>33.8.0-android</version>
       </dependency>
       <!-- Tests: required by Caffeine's simulator -->
       <dependency>
@@ -213,23 +218,23 @@
         <artifactId>picocli</artifactId>
         <version>4.7.7</version>
       </dependency>
-      <!-- JSON. Jackson 3.2 needs a newer jackson-annotations than Spring Boot 3.5 selects. -->
+      <!-- JSON -->
       <dependency>
         <groupId>tools.jackson.core</groupId>
         <artifactId>jackson-databind</artifactId>
-        <version>3.1.10</version>
+        <version>${jackson.version}</version>
       </dependency>
       <!-- Tests of Kotlin classes in maps and events -->
       <dependency>
         <groupId>tools.jackson.module</groupId>
         <artifactId>jackson-module-kotlin</artifactId>
-        <version>3.1.10</version>
+        <version>${jackson.version}</version>
       </dependency>
       <!-- Configuration files -->
       <dependency>
         <groupId>tools.jackson.dataformat</groupId>
         <artifactId>jackson-dataformat-toml</artifactId>
-        <version>3.1.10</version>
+        <version>${jackson.version}</version>
       </dependency>
       <!-- Prometheus metrics at /metrics -->
       <dependency>
@@ -277,17 +282,17 @@
         <artifactId>h2</artifactId>
         <version>2.6.260</version>
       </dependency>
-      <!-- The near cache. This is the version in Spring Boot 4.1.0. -->
+      <!-- The near cache -->
       <dependency>
         <groupId>com.github.ben-manes.caffeine</groupId>
         <artifactId>caffeine</artifactId>
-        <version>3.2.4</version>
+        <version>3.3.1</version>
       </dependency>
-      <!-- The starter's LockRegistry. This is the version in Spring Boot 4.1.0. -->
+      <!-- The starter's LockRegistry -->
       <dependency>
         <groupId>org.springframework.integration</groupId>
         <artifactId>spring-integration-core</artifactId>
-        <version>7.1.0</version>
+        <version>${spring-integration.version}</version>
       </dependency>
       <!-- Logging API -->
       <dependency>
@@ -353,7 +358,7 @@
         <artifactId>spring-data-redis</artifactId>
         <version>4.2.1</version>
       </dependency>
-      <!-- The Spring Boot starter and its tests. This is the oldest supported version of Spring Boot 4. -->
+      <!-- The Spring Boot starter and its tests -->
       <dependency>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-autoconfigure</artifactId>
@@ -374,22 +379,22 @@
         <artifactId>spring-boot-test</artifactId>
         <version>${spring-boot.version}</version>
       </dependency>
-      <!-- The starter's metrics. This is the version in Spring Boot 4.1.0. -->
+      <!-- The starter's metrics -->
       <dependency>
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-core</artifactId>
-        <version>1.17.0</version>
+        <version>1.18.1</version>
       </dependency>
-      <!-- The starter passes traces to event handlers; its tests use Brave. The versions match Spring Boot 4.1.0. -->
+      <!-- The starter passes traces to event handlers; its tests use Brave. -->
       <dependency>
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-tracing</artifactId>
-        <version>1.7.0</version>
+        <version>${micrometer-tracing.version}</version>
       </dependency>
       <dependency>
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-tracing-bridge-brave</artifactId>
-        <version>1.7.0</version>
+        <version>${micrometer-tracing.version}</version>
       </dependency>
       <!-- The starter appends events inside Spring's transactions. -->
       <dependency>
@@ -403,23 +408,23 @@
         <artifactId>spring-boot-jpa</artifactId>
         <version>${spring-boot.version}</version>
       </dependency>
-      <!-- Tests: read models that JPA maps. These are the versions in Spring Boot 4.1.0. -->
+      <!-- Tests: read models that JPA maps -->
       <dependency>
         <groupId>org.springframework</groupId>
         <artifactId>spring-orm</artifactId>
-        <version>7.0.8</version>
+        <version>${spring.version}</version>
       </dependency>
       <!-- Tests: the JPA provider that validates those read models -->
       <dependency>
         <groupId>org.hibernate.orm</groupId>
         <artifactId>hibernate-core</artifactId>
-        <version>7.4.1.Final</version>
+        <version>7.4.18.Final</version>
       </dependency>
-      <!-- Pools the connections of the event log in PostgreSQL. This is the version in Spring Boot 4.1.0. -->
+      <!-- Pools the connections of the event log in PostgreSQL -->
       <dependency>
         <groupId>com.zaxxer</groupId>
         <artifactId>HikariCP</artifactId>
-        <version>7.0.2</version>
+        <version>7.1.0</version>
       </dependency>
       <!-- Tests: sessions stored in Redis -->
       <dependency>
@@ -431,7 +436,7 @@
       <dependency>
         <groupId>org.springframework.integration</groupId>
         <artifactId>spring-integration-redis</artifactId>
-        <version>7.2.1</version>
+        <version>${spring-integration.version}</version>
       </dependency>
       <!-- Tests: rate limits stored in Redis -->
       <dependency>

@@ -29,7 +29,7 @@
       <dependency>
         <groupId>com.google.errorprone</groupId>
         <artifactId>error_prone_annotations</artifactId>
-        <version>2.49.0</version>
+        <version>2.54.0</version>
       </dependency>
     </dependencies>
   </dependencyManagement>

@@ -172,14 +172,14 @@
         <dependency>
           <groupId>org.springframework.data</groupId>
           <artifactId>spring-data-commons</artifactId>
-          <version>4.1.0</version>
+          <version>4.2.1</version>
           <scope>test</scope>
         </dependency>
         <!-- Tests: HTTP responses as cached values -->
         <dependency>
           <groupId>org.springframework</groupId>
           <artifactId>spring-web</artifactId>
-          <version>7.0.8</version>
+          <version>${spring.version}</version>
           <scope>test</scope>
         </dependency>
         <dependency>

@@ -87,7 +87,7 @@
         <dependency>
           <groupId>com.google.guava</groupId>
           <artifactId>guava-testlib</artifactId>
-          <version>33.6.0-jre</version>
+          <version>33.8.0-jre</version>
           <scope>test</scope>
         </dependency>
         <!-- Tests: Guava's suites are written for JUnit 3 and 4. EPL 1.0; never distributed. -->

@@ -11,8 +11,8 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <ratis.version>3.3.0</ratis.version>
-    <spring-boot.version>4.1.0</spring-boot.version>
+    <ratis.version>3.3.1</ratis.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
   </properties>
 
   <dependencies>
@@ -49,7 +49,8 @@
       <artifactId>ratis-metrics-default</artifactId>
       <version>${ratis.version}</version>
     </dependency>
-    <!-- The competitors of the Java API. Hazelcast 5.3 is a release whose FencedLock is free. -->
+    <!-- The competitors of the Java API. The benchmark uses FencedLock, which Hazelcast's latest releases
+         have only in their commercial edition. -->
     <dependency>
       <groupId>com.hazelcast</groupId>
       <artifactId>hazelcast</artifactId>
@@ -75,7 +76,7 @@
     <dependency>
       <groupId>org.xerial.snappy</groupId>
       <artifactId>snappy-java</artifactId>
-      <version>1.1.10.5</version>
+      <version>1.1.10.12</version>
     </dependency>
     <!-- The application of the Spring benchmarks. The scope selects a separate directory, because Lettuce and
          SOFAJRaft need different versions of Netty. -->
@@ -101,7 +102,7 @@
     <dependency>
       <groupId>io.projectreactor</groupId>
       <artifactId>reactor-core</artifactId>
-      <version>3.8.6</version>
+      <version>3.9.1</version>
       <scope>provided</scope>
     </dependency>
   </dependencies>

@@ -8,7 +8,7 @@ repositories {
 
 dependencies {
     implementation(platform("dev.trimaran:trimaran-bom:${property("revision")}"))
-    implementation(platform("org.springframework.boot:spring-boot-dependencies:4.1.0"))
+    implementation(platform("org.springframework.boot:spring-boot-dependencies:4.2.1"))
     implementation("org.springframework.boot:spring-boot-starter-actuator")
     implementation("org.springframework.boot:spring-boot-starter-cache")
     implementation("org.springframework.boot:spring-boot-starter-flyway")

@@ -7,7 +7,7 @@
   <version>1</version>
 
   <properties>
-    <spring-boot.version>4.1.0</spring-boot.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
     <trimaran.version>${revision}</trimaran.version>
     <maven.compiler.release>25</maven.compiler.release>
     <maven.compiler.parameters>true</maven.compiler.parameters>

@@ -9,7 +9,7 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <netty.version>4.2.15.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <protobuf.version>4.27.4</protobuf.version>
   </properties>
   <dependencyManagement>
