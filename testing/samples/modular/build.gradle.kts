@@ -8,7 +8,7 @@ repositories {
 
 dependencies {
     implementation(platform("dev.trimaran:trimaran-bom:${property("revision")}"))
-    implementation(enforcedPlatform("io.netty:netty-bom:4.2.22.Final"))
+    implementation(enforcedPlatform("io.netty:netty-bom:4.2.17.Final"))
     implementation("dev.trimaran:trimaran-cache-node")
     implementation("dev.trimaran:trimaran-embedded")
     implementation("dev.trimaran:trimaran-event-sourcing-embedded")

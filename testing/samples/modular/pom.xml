@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- An application with a module-info.java and its own versions of Netty and protobuf. .ci/modular.sh adds the
-     manual's Raft example to its sources. -->
+<!-- An application with a module-info.java and the oldest supported versions of Netty and protobuf 4.
+     .ci/modular.sh adds the manual's Raft example to its sources. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>org.example</groupId>
@@ -9,7 +9,7 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <netty.version>4.2.22.Final</netty.version>
+    <netty.version>4.2.17.Final</netty.version>
     <protobuf.version>4.27.4</protobuf.version>
   </properties>
   <dependencyManagement>

@@ -4,12 +4,13 @@ import dev.trimaran.base.hosting.Hosting;
 import dev.trimaran.io.loop.EventLoopThreads;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollEventLoopGroup;
+import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
-import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 
@@ -26,15 +27,14 @@ record Transport(
     return transport;
   }
 
-  @SuppressWarnings("deprecation") // Applications may have Netty 4.1, which has only these groups.
   private static Transport start(EventLoopThreads threads) {
     return !Hosting.isGuest() && Epoll.isAvailable()
         ? new Transport(
-            new EpollEventLoopGroup(1, threads),
+            new MultiThreadIoEventLoopGroup(1, threads, EpollIoHandler.newFactory()),
             EpollServerSocketChannel.class,
             EpollSocketChannel.class)
         : new Transport(
-            new NioEventLoopGroup(1, threads),
+            new MultiThreadIoEventLoopGroup(1, threads, NioIoHandler.newFactory()),
             NioServerSocketChannel.class,
             NioSocketChannel.class);
   }

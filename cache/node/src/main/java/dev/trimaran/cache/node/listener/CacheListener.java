@@ -30,7 +30,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,7 +62,6 @@ public final class CacheListener {
                   + " or redis-cli --tls\r\n");
 
   private final EventLoop loop;
-  private final LongSupplier nanoTime;
   private final Transport transport;
   private final RequestHandler commands;
   private final Consumer<Throwable> onFailure;
@@ -104,7 +102,6 @@ public final class CacheListener {
     this.heap = heap;
     inputs = new InputPool(heap);
     this.loop = loop;
-    nanoTime = Transport.clockOf(loop);
     this.transport = transport;
     this.commands = commands;
     this.onFailure = onFailure;
@@ -379,12 +376,12 @@ public final class CacheListener {
 
   /** Returns whether the event loop is currently iterating over ready sockets. */
   boolean isReading() {
-    return loop instanceof ReentrantLoop sockets && sockets.isReading();
+    return loop instanceof SocketLoop sockets && sockets.isReading();
   }
 
   /** Returns whether the event loop serves real sockets, and is currently running a task. */
   boolean isRunningTask() {
-    return loop instanceof ReentrantLoop sockets && !sockets.isReading();
+    return loop instanceof SocketLoop sockets && !sockets.isReading();
   }
 
   /** Resumes a connection after the event loop has read all ready sockets. */
@@ -401,7 +398,7 @@ public final class CacheListener {
   public void serveOtherClients() {
     boolean wasCatchingUp = catchingUp;
     catchingUp = false;
-    ((ReentrantLoop) loop).runNestedIteration();
+    ((SocketLoop) loop).runNestedIteration();
     catchUp();
     catchingUp = wasCatchingUp;
   }
@@ -480,7 +477,7 @@ public final class CacheListener {
   }
 
   long nanoTime() {
-    return nanoTime.getAsLong();
+    return loop.ticker().nanoTime();
   }
 
   void scheduleResume(Connection connection) {

@@ -1,7 +1,6 @@
 package dev.trimaran.cache.node.listener;
 
 import dev.trimaran.base.Checks;
-import io.netty.channel.EventLoop;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.SingleThreadIoEventLoop;
 import java.util.concurrent.ThreadFactory;
@@ -12,18 +11,14 @@ import java.util.concurrent.ThreadFactory;
  * Code that runs during a socket read must not call that method, because Netty is still iterating
  * over its list of ready sockets.
  */
-final class SocketLoop extends SingleThreadIoEventLoop implements ReentrantLoop {
+final class SocketLoop extends SingleThreadIoEventLoop {
   /** Netty's default is a second, during which a stream of tasks keeps out sockets and timers. */
   private static final long MAX_TASK_NANOS = 1_000_000;
 
   private boolean reading;
 
-  private SocketLoop(IoHandlerFactory sockets, ThreadFactory threads) {
+  SocketLoop(IoHandlerFactory sockets, ThreadFactory threads) {
     super(null, threads, sockets);
-  }
-
-  static EventLoop create(IoHandlerFactory sockets, ThreadFactory threads) {
-    return new SocketLoop(sockets, threads);
   }
 
   @Override
@@ -41,13 +36,12 @@ final class SocketLoop extends SingleThreadIoEventLoop implements ReentrantLoop 
     return super.runAllTasks(Math.min(timeoutNanos, MAX_TASK_NANOS));
   }
 
-  @Override
-  public boolean isReading() {
+  boolean isReading() {
     return reading;
   }
 
-  @Override
-  public void runNestedIteration() {
+  /** Runs one non-blocking iteration: reads the ready sockets and runs pending tasks. */
+  void runNestedIteration() {
     Checks.that(!reading, "a nested event loop iteration must start from a task");
     execute(() -> {}); // A pending task keeps runIo() from blocking.
     runIo();

@@ -3,14 +3,12 @@ package dev.trimaran.cache.node.listener;
 import dev.trimaran.base.hosting.Hosting;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
-import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
-import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.ServerSocketChannel;
 import io.netty.channel.socket.SocketChannel;
@@ -27,7 +25,6 @@ import io.netty.util.concurrent.FastThreadLocalThread;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ThreadFactory;
-import java.util.function.LongSupplier;
 import jdk.net.ExtendedSocketOptions;
 
 /** The I/O mechanism used to serve sockets. */
@@ -43,10 +40,6 @@ public enum Transport {
    * operating system commits only the pages that are used.
    */
   private static final long STACK_BYTES = 32L << 20;
-
-  /** An application that embeds the cache chooses Netty's version, and Spring Boot 3.5 has 4.1. */
-  private static final boolean HAS_NETTY_4_2 =
-      EventLoop.class.getResource("IoHandler.class") != null;
 
   /** Returns the transport with the given configuration name. */
   public static Transport named(String name) {
@@ -83,7 +76,7 @@ public enum Transport {
     if (this != AUTO) {
       return this;
     }
-    return HAS_NETTY_4_2 && !Hosting.isGuest() && Epoll.isAvailable() ? EPOLL : NIO;
+    return !Hosting.isGuest() && Epoll.isAvailable() ? EPOLL : NIO;
   }
 
   /**
@@ -92,9 +85,6 @@ public enum Transport {
   public String unavailableReason() {
     if (Hosting.isGuest() && resolved() != NIO) {
       return "a server inside another program supports only nio";
-    }
-    if (!HAS_NETTY_4_2 && resolved() != NIO) {
-      return "it needs Netty 4.2, but the application has an older version";
     }
     Throwable cause =
         switch (resolved()) {
@@ -111,7 +101,6 @@ public enum Transport {
    * @param name the name of the event loop's thread
    * @param daemon whether the thread is a daemon thread
    */
-  @SuppressWarnings("deprecation") // Netty 4.1 has only this group.
   public EventLoop loop(String name, boolean daemon) {
     ThreadFactory threads =
         new DefaultThreadFactory(name, daemon || Hosting.isGuest()) {
@@ -120,23 +109,13 @@ public enum Transport {
             return new FastThreadLocalThread(threadGroup, work, numbered, STACK_BYTES);
           }
         };
-    if (!HAS_NETTY_4_2) {
-      // Only the interface's method has the same return type in both versions.
-      EventLoopGroup group = new NioEventLoopGroup(1, threads);
-      return group.next();
-    }
     IoHandlerFactory factory =
         switch (resolved()) {
           case EPOLL -> EpollIoHandler.newFactory(0, BusyPolling.factory());
           case IO_URING -> IoUringIoHandler.newFactory();
           case AUTO, NIO -> NioIoHandler.newFactory();
         };
-    return SocketLoop.create(factory, threads);
-  }
-
-  /** Returns a loop's time in nanoseconds, which a simulation controls. */
-  static LongSupplier clockOf(EventLoop loop) {
-    return HAS_NETTY_4_2 ? () -> loop.ticker().nanoTime() : System::nanoTime;
+    return new SocketLoop(factory, threads);
   }
 
   public Class<? extends SocketChannel> channel() {
