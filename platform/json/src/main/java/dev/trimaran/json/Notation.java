@@ -4,6 +4,7 @@ import dev.trimaran.base.reflect.JacksonVersion;
 import dev.trimaran.base.reflect.TypeCaches;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.stream.Stream;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.DeserializationFeature;
@@ -105,7 +106,14 @@ public enum Notation {
             .maxNameLength(Integer.MAX_VALUE)
             .maxNumberLength(Integer.MAX_VALUE)
             .build();
+    // Without this feature, Jackson 3.2 and later skip a stored property that also names a subtype.
+    // It is found by name, because Spring Boot 4.2 selects Jackson 3.1, which always reads it.
+    MapperFeature[] visibleTypeIds =
+        Stream.of(MapperFeature.values())
+            .filter(feature -> feature.name().equals("EXTERNAL_TYPE_ID_ALWAYS_VISIBLE"))
+            .toArray(MapperFeature[]::new);
     return JsonMapper.builder(JsonFactory.builder().streamReadConstraints(limits).build())
+        .enable(visibleTypeIds)
         .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
         .disable(
             DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE,

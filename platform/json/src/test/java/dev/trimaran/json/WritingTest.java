@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -33,6 +35,28 @@ class WritingTest {
     assertThatThrownBy(() -> place.write(invalid))
         .isInstanceOf(ValueException.class)
         .hasMessageContainingAll(parts);
+  }
+
+  record Card(int number) {}
+
+  static final class Payment {
+    public String method;
+
+    @JsonTypeInfo(
+        use = JsonTypeInfo.Id.NAME,
+        include = JsonTypeInfo.As.EXTERNAL_PROPERTY,
+        property = "method")
+    @JsonSubTypes(@JsonSubTypes.Type(value = Card.class, name = "card"))
+    public Object details;
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void keepsAFieldThatNamesTheSubtypeOfAnother(Place place) {
+    String json = "{'details':{'number':7},'method':'card'}";
+    Payment payment = place.read(Payment.class, json);
+    assertThat(payment.method).isEqualTo("card");
+    assertThat(place.copy(payment).details).isEqualTo(new Card(7));
   }
 
   static final class Money {
