@@ -11,7 +11,8 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <ratis.version>3.3.1</ratis.version>
+    <!-- ratis-metrics-default 3.3.1 could not be resolved, and all jars of Ratis need one version. -->
+    <ratis.version>3.3.0</ratis.version>
     <spring-boot.version>4.2.1</spring-boot.version>
   </properties>
 
