@@ -249,12 +249,6 @@
         </dependency>
         <dependency>
           <groupId>dev.trimaran</groupId>
-          <artifactId>trimaran-event-sourcing-examples</artifactId>
-          <version>${project.version}</version>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>dev.trimaran</groupId>
           <artifactId>trimaran-test-support</artifactId>
           <version>${project.version}</version>
           <scope>test</scope>

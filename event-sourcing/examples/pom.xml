@@ -40,11 +40,6 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <groupId>org.xerial</groupId>
-          <artifactId>sqlite-jdbc</artifactId>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
           <groupId>dev.trimaran</groupId>
           <artifactId>trimaran-test-support</artifactId>
           <version>${project.version}</version>
