@@ -21,6 +21,7 @@
       <artifactId>trimaran-base</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- The transport of the channels that DnsChannels creates for this client -->
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-netty</artifactId>

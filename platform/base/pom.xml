@@ -16,6 +16,15 @@
     <javadoc.sources>base.(port.|tls.|value.)?[A-Za-z0-9-]+</javadoc.sources>
   </properties>
 
+  <dependencies>
+    <!-- Only for DnsChannels, whose callers depend on gRPC themselves -->
+    <dependency>
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-netty</artifactId>
+      <scope>provided</scope>
+    </dependency>
+  </dependencies>
+
   <build>
     <resources>
       <resource>

@@ -19,7 +19,6 @@ open module dev.trimaran.events.client {
   exports dev.trimaran.events.client.archive;
   exports dev.trimaran.events.client.backup;
   exports dev.trimaran.events.client.errors;
-  exports dev.trimaran.events.client.dns;
   exports dev.trimaran.events.client.failover;
   exports dev.trimaran.events.client.features;
   exports dev.trimaran.events.client.gossip;

@@ -19,7 +19,6 @@ open module dev.trimaran.raft.client {
 
   exports dev.trimaran.raft.client;
   exports dev.trimaran.raft.client.auth;
-  exports dev.trimaran.raft.client.dns;
   exports dev.trimaran.raft.client.election;
   exports dev.trimaran.raft.client.etcd;
   exports dev.trimaran.raft.client.frame;

@@ -151,7 +151,7 @@ final class Purity {
    * interfaces that mention sockets and that many threads call, so it may use those types and
    * concurrent collections, but no executor. Its hosting package needs URLs and the context class
    * loader, but may not create a thread or a socket. {@code WindowsRetries} sleeps within a file
-   * operation, which blocks anyway.
+   * operation, which blocks anyway. {@code DnsChannels} passes its lookups to an executor of gRPC.
    */
   static ArchRule ofBase(String base) {
     ArchRule withoutThreads =
@@ -162,6 +162,8 @@ final class Purity {
             .resideOutsideOfPackage(base + ".hosting")
             .and()
             .doNotHaveFullyQualifiedName(base + ".file.WindowsRetries")
+            .and()
+            .haveNameNotMatching(".*\\.net\\.DnsChannels.*")
             .should()
             .dependOnClassesThat()
             .haveNameMatching(

@@ -1,8 +1,8 @@
 package dev.trimaran.client.transport;
 
+import dev.trimaran.base.net.DnsChannels;
 import dev.trimaran.base.tls.Tls;
 import dev.trimaran.client.config.Credentials;
-import dev.trimaran.raft.client.dns.DnsChannels;
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannelBuilder;

@@ -1,8 +1,8 @@
 package dev.trimaran.raft.client;
 
+import dev.trimaran.base.net.DnsChannels;
 import dev.trimaran.base.tls.Tls;
 import dev.trimaran.raft.client.NodeConnection.Method;
-import dev.trimaran.raft.client.dns.DnsChannels;
 import dev.trimaran.raft.client.etcd.WatchCreateRequest;
 import dev.trimaran.raft.client.etcd.WatchGrpc;
 import dev.trimaran.raft.client.etcd.WatchRequest;

@@ -2,14 +2,15 @@ package dev.trimaran.events.toolkit.remote;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.base.net.DnsChannels;
 import dev.trimaran.base.tls.Tls;
-import dev.trimaran.events.client.dns.DnsChannels;
 import dev.trimaran.events.client.failover.CallOutcome;
 import dev.trimaran.events.client.failover.FailoverClient;
 import dev.trimaran.events.client.failover.RetryPolicy;
 import dev.trimaran.events.toolkit.reset.EventStoreResets;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
+import io.grpc.ManagedChannelBuilder;
 import io.grpc.Metadata;
 import java.util.Base64;
 import java.util.List;
@@ -62,7 +63,8 @@ final class NodeChannels implements AutoCloseable {
   }
 
   private static ManagedChannel channel(RemoteConfig config, String node) {
-    return DnsChannels.builder(node, config.transport())
+    ManagedChannelBuilder<?> builder = DnsChannels.builder(node, config.transport());
+    return builder
         .disableRetry()
         .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
         .maxInboundMessageSize(Integer.MAX_VALUE)

@@ -1,5 +1,6 @@
 package dev.trimaran.chaos.process.cluster;
 
+import dev.trimaran.base.net.DnsChannels;
 import dev.trimaran.base.net.HttpRequests;
 import dev.trimaran.base.tls.ClientTls;
 import dev.trimaran.base.tls.Tls;
@@ -7,7 +8,6 @@ import dev.trimaran.chaos.process.resp.RespClient;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.KvSecurity;
-import dev.trimaran.raft.client.dns.DnsChannels;
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.TlsChannelCredentials;

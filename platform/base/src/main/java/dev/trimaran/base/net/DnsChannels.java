@@ -1,9 +1,8 @@
-package dev.trimaran.events.client.dns;
+package dev.trimaran.base.net;
 
+import dev.trimaran.base.codec.Address;
 import io.grpc.ChannelCredentials;
 import io.grpc.EquivalentAddressGroup;
-import io.grpc.Grpc;
-import io.grpc.ManagedChannelBuilder;
 import io.grpc.NameResolver;
 import io.grpc.Status;
 import io.grpc.StatusOr;
@@ -19,35 +18,33 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Creates channels to any {@code host:port}, including IPv6 addresses and names with an underscore.
+ *
+ * <p>This is the only class of {@code base} that needs gRPC. The module that calls it must depend
+ * on {@code grpc-netty}.
  */
 public final class DnsChannels {
   private DnsChannels() {}
 
   @SuppressWarnings("deprecation") // The replacement registers a resolver for the whole JVM.
-  public static ManagedChannelBuilder<?> builder(String address, ChannelCredentials credentials) {
-    String uri = "dns:///" + address.replace("[", "%5B").replace("]", "%5D");
+  public static NettyChannelBuilder builder(String address, ChannelCredentials credentials) {
+    var builder =
+        NettyChannelBuilder.forTarget(
+            "dns:///" + address.replace("[", "%5B").replace("]", "%5D"), credentials);
     if (URI.create("//" + address).getHost() != null) {
-      try {
-        return Grpc.newChannelBuilder(uri, credentials);
-      } catch (RuntimeException noProvider) {
-        // A shaded jar that relocates gRPC has no service file for its transports.
-        return NettyChannelBuilder.forTarget(uri, credentials);
-      }
+      return builder;
     }
-    // The builder from Grpc would ignore the factory.
-    return NettyChannelBuilder.forTarget(uri, credentials)
-        .nameResolverFactory(
-            new NameResolver.Factory() {
-              @Override
-              public NameResolver newNameResolver(URI target, NameResolver.Args args) {
-                return new Lookup(address, args);
-              }
+    return builder.nameResolverFactory(
+        new NameResolver.Factory() {
+          @Override
+          public NameResolver newNameResolver(URI target, NameResolver.Args args) {
+            return new Lookup(address, args);
+          }
 
-              @Override
-              public String getDefaultScheme() {
-                return "dns";
-              }
-            });
+          @Override
+          public String getDefaultScheme() {
+            return "dns";
+          }
+        });
   }
 
   /**
@@ -95,12 +92,11 @@ public final class DnsChannels {
     }
 
     private StatusOr<List<EquivalentAddressGroup>> resolve() {
-      int colon = address.lastIndexOf(':');
       try {
-        int port = Integer.parseInt(address.substring(colon + 1));
+        Address node = Address.parse(address);
         return StatusOr.fromValue(
-            Stream.of(InetAddress.getAllByName(address.substring(0, colon)))
-                .map(host -> new EquivalentAddressGroup(new InetSocketAddress(host, port)))
+            Stream.of(InetAddress.getAllByName(node.host()))
+                .map(host -> new EquivalentAddressGroup(new InetSocketAddress(host, node.port())))
                 .toList());
       } catch (UnknownHostException | IllegalArgumentException e) {
         return StatusOr.fromStatus(

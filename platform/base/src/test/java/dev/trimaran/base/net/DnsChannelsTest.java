@@ -1,4 +1,4 @@
-package dev.trimaran.events.client.dns;
+package dev.trimaran.base.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
