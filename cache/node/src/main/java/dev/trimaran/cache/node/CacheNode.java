@@ -1,5 +1,6 @@
 package dev.trimaran.cache.node;
 
+import dev.trimaran.base.reflect.NettyVersion;
 import dev.trimaran.base.memory.MemoryAccount;
 import dev.trimaran.base.memory.MemoryPool;
 import dev.trimaran.base.memory.Purpose;
@@ -95,6 +96,7 @@ public final class CacheNode implements AutoCloseable {
       @Nullable ClusterSetup setup,
       Encryption encryption)
       throws IOException {
+    NettyVersion.check();
     clientMemory = heap.account().pool(Purpose.CACHE_CLIENTS);
     Transport transport = Transport.named(config.listeners().transport());
     if (!transport.unavailableReason().isEmpty()) {

@@ -1,5 +1,6 @@
 package dev.trimaran.base.net;
 
+import dev.trimaran.base.reflect.NettyVersion;
 import dev.trimaran.base.codec.Address;
 import io.grpc.ChannelCredentials;
 import io.grpc.EquivalentAddressGroup;
@@ -27,6 +28,7 @@ public final class DnsChannels {
 
   @SuppressWarnings("deprecation") // The replacement registers a resolver for the whole JVM.
   public static NettyChannelBuilder builder(String address, ChannelCredentials credentials) {
+    NettyVersion.check();
     var builder =
         NettyChannelBuilder.forTarget(
             "dns:///" + address.replace("[", "%5B").replace("]", "%5D"), credentials);

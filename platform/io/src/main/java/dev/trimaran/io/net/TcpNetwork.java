@@ -1,5 +1,6 @@
 package dev.trimaran.io.net;
 
+import dev.trimaran.base.reflect.NettyVersion;
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.Durations;
 import dev.trimaran.base.NodeId;
@@ -106,6 +107,7 @@ public final class TcpNetwork implements Network, Closeable {
 
   private TcpNetwork(
       NodeId self, long clusterId, NetworkLimits limits, Randomness randomness, @Nullable Tls tls) {
+    NettyVersion.check();
     this.tls = tls;
     this.warnings = text -> LOG.warn("node {}: {}", self, text);
     this.self = self;
