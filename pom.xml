@@ -41,7 +41,7 @@
     <module>event-sourcing/embedded</module>
     <module>event-sourcing/examples</module>
     <module>api/client</module>
-    <module>api/admin</module>
+    <module>operations</module>
     <module>testing/chaos</module>
     <module>learn</module>
     <module>server</module>

@@ -42,7 +42,7 @@
     </dependency>
     <dependency>
       <groupId>dev.trimaran</groupId>
-      <artifactId>trimaran-admin</artifactId>
+      <artifactId>trimaran-operations</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

@@ -21,7 +21,7 @@
     <!-- Only for the format of the backups that a server restores. -->
     <dependency>
       <groupId>dev.trimaran</groupId>
-      <artifactId>trimaran-admin</artifactId>
+      <artifactId>trimaran-operations</artifactId>
       <version>${project.version}</version>
       <exclusions>
         <exclusion>

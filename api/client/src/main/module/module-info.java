@@ -12,19 +12,19 @@ open module dev.trimaran.client {
   exports dev.trimaran.client.api;
   exports dev.trimaran.client.failure;
   exports dev.trimaran.client.config to
-      dev.trimaran.admin,
+      dev.trimaran.operations,
       dev.trimaran.embedded;
   exports dev.trimaran.client.cache to
-      dev.trimaran.admin,
+      dev.trimaran.operations,
       dev.trimaran.spring;
   exports dev.trimaran.client.codec to
       dev.trimaran.spring;
   exports dev.trimaran.client.kv to
-      dev.trimaran.admin;
+      dev.trimaran.operations;
   exports dev.trimaran.client.local to
-      dev.trimaran.admin;
+      dev.trimaran.operations;
   exports dev.trimaran.client.retry to
-      dev.trimaran.admin;
+      dev.trimaran.operations;
   exports dev.trimaran.client.transport to
-      dev.trimaran.admin;
+      dev.trimaran.operations;
 }

@@ -2,8 +2,8 @@ package dev.trimaran.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimaran.admin.local.fault.FaultWarmUp;
-import dev.trimaran.admin.text.Json;
+import dev.trimaran.operations.local.fault.FaultWarmUp;
+import dev.trimaran.operations.text.Json;
 import dev.trimaran.cli.output.Console;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;

@@ -3,7 +3,7 @@ package dev.trimaran.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.admin.local.layout.ClusterDirectory;
+import dev.trimaran.operations.local.layout.ClusterDirectory;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.ContentType;

@@ -2,7 +2,7 @@ package dev.trimaran.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.admin.local.layout.ClusterDirectory;
+import dev.trimaran.operations.local.layout.ClusterDirectory;
 import dev.trimaran.base.hosting.Release;
 import dev.trimaran.client.config.Service;
 import java.io.IOException;

@@ -2,9 +2,9 @@ package dev.trimaran.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.admin.format.BackupManifest.Contents;
-import dev.trimaran.admin.format.ClusterBackup;
-import dev.trimaran.admin.local.layout.ClusterDirectory;
+import dev.trimaran.operations.format.BackupManifest.Contents;
+import dev.trimaran.operations.format.ClusterBackup;
+import dev.trimaran.operations.local.layout.ClusterDirectory;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.local.LocalCredentials;
 import dev.trimaran.client.local.LocalCredentials.Password;

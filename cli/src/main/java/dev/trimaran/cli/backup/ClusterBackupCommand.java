@@ -1,10 +1,10 @@
 package dev.trimaran.cli.backup;
 
-import dev.trimaran.admin.backup.BackupDirectory;
-import dev.trimaran.admin.backup.BackupKeys;
-import dev.trimaran.admin.format.BackupManifest;
-import dev.trimaran.admin.model.ProgressListener;
-import dev.trimaran.admin.text.ByteSize;
+import dev.trimaran.operations.backup.BackupDirectory;
+import dev.trimaran.operations.backup.BackupKeys;
+import dev.trimaran.operations.format.BackupManifest;
+import dev.trimaran.operations.model.ProgressListener;
+import dev.trimaran.operations.text.ByteSize;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.ProgressLine;
 import dev.trimaran.client.failure.TrimaranException;

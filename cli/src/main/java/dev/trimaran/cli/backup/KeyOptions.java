@@ -1,6 +1,6 @@
 package dev.trimaran.cli.backup;
 
-import dev.trimaran.admin.backup.BackupKeys;
+import dev.trimaran.operations.backup.BackupKeys;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.trimaran.cli.cache;
 
-import dev.trimaran.admin.connection.cache.CacheConnection;
+import dev.trimaran.operations.connection.cache.CacheConnection;
 import dev.trimaran.cli.connection.CredentialLookup;
 import dev.trimaran.cli.connection.Login;
 import dev.trimaran.cli.connection.Selection;

@@ -1,7 +1,7 @@
 package dev.trimaran.cli.cache;
 
-import dev.trimaran.admin.connection.cache.CacheConnection;
-import dev.trimaran.admin.connection.cache.InfoFields;
+import dev.trimaran.operations.connection.cache.CacheConnection;
+import dev.trimaran.operations.connection.cache.InfoFields;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

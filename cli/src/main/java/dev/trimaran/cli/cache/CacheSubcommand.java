@@ -2,7 +2,7 @@ package dev.trimaran.cli.cache;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimaran.admin.connection.cache.InfoFields;
+import dev.trimaran.operations.connection.cache.InfoFields;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.Output;

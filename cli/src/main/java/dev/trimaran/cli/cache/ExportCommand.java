@@ -1,8 +1,8 @@
 package dev.trimaran.cli.cache;
 
-import dev.trimaran.admin.backup.CacheExport;
-import dev.trimaran.admin.backup.RdbFormat;
-import dev.trimaran.admin.text.ByteSize;
+import dev.trimaran.operations.backup.CacheExport;
+import dev.trimaran.operations.backup.RdbFormat;
+import dev.trimaran.operations.text.ByteSize;
 import dev.trimaran.cache.core.store.rdb.RdbVersion;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.ProgressLine;

@@ -1,6 +1,6 @@
 package dev.trimaran.cli.cache;
 
-import dev.trimaran.admin.connection.cache.RedisReply;
+import dev.trimaran.operations.connection.cache.RedisReply;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.failure.TrimaranException;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.trimaran.cli.cert;
 
-import static dev.trimaran.admin.local.layout.ClusterDirectory.shellQuote;
+import static dev.trimaran.operations.local.layout.ClusterDirectory.shellQuote;
 
 import dev.trimaran.base.file.PemFile;
 import dev.trimaran.cli.output.ConsoleCommand;

@@ -1,7 +1,7 @@
 package dev.trimaran.cli.cluster;
 
-import dev.trimaran.admin.local.directory.WritableDirectory;
-import dev.trimaran.admin.local.layout.ClusterDirectory;
+import dev.trimaran.operations.local.directory.WritableDirectory;
+import dev.trimaran.operations.local.layout.ClusterDirectory;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 

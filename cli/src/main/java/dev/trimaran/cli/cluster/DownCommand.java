@@ -1,7 +1,7 @@
 package dev.trimaran.cli.cluster;
 
-import dev.trimaran.admin.local.LocalCluster;
-import dev.trimaran.admin.model.ProgressListener;
+import dev.trimaran.operations.local.LocalCluster;
+import dev.trimaran.operations.model.ProgressListener;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.output.ConsoleCommand;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.trimaran.cli.cluster;
 
-import dev.trimaran.admin.local.fault.Fault;
+import dev.trimaran.operations.local.fault.Fault;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.failure.TrimaranException;

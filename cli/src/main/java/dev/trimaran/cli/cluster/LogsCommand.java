@@ -1,6 +1,6 @@
 package dev.trimaran.cli.cluster;
 
-import dev.trimaran.admin.local.directory.WritableDirectory;
+import dev.trimaran.operations.local.directory.WritableDirectory;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.failure.TrimaranException;

@@ -1,7 +1,7 @@
 package dev.trimaran.cli.cluster;
 
-import dev.trimaran.admin.local.layout.ClusterDirectory;
-import dev.trimaran.admin.local.layout.Layout;
+import dev.trimaran.operations.local.layout.ClusterDirectory;
+import dev.trimaran.operations.local.layout.Layout;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

@@ -1,8 +1,8 @@
 package dev.trimaran.cli.cluster;
 
-import dev.trimaran.admin.local.directory.WritableDirectory;
-import dev.trimaran.admin.local.layout.Layout.Member;
-import dev.trimaran.admin.local.layout.NodeProcess;
+import dev.trimaran.operations.local.directory.WritableDirectory;
+import dev.trimaran.operations.local.layout.Layout.Member;
+import dev.trimaran.operations.local.layout.NodeProcess;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.Table;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.trimaran.cli.cluster;
 
-import dev.trimaran.admin.local.directory.ServerFlags;
-import dev.trimaran.admin.local.restore.LocalRestore;
+import dev.trimaran.operations.local.directory.ServerFlags;
+import dev.trimaran.operations.local.restore.LocalRestore;
 import dev.trimaran.cli.output.ConsoleCommand;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.trimaran.cli.cluster;
 
-import dev.trimaran.admin.format.ClusterBackup;
-import dev.trimaran.admin.local.layout.Layout;
-import dev.trimaran.admin.local.restore.LocalRestore;
+import dev.trimaran.operations.format.ClusterBackup;
+import dev.trimaran.operations.local.layout.Layout;
+import dev.trimaran.operations.local.restore.LocalRestore;
 import dev.trimaran.cli.output.ConsoleCommand;
 import java.io.IOException;
 import java.nio.file.Path;

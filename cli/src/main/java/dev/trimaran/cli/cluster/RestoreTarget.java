@@ -1,7 +1,7 @@
 package dev.trimaran.cli.cluster;
 
-import dev.trimaran.admin.local.layout.Layout;
-import dev.trimaran.admin.local.restore.LocalRestore;
+import dev.trimaran.operations.local.layout.Layout;
+import dev.trimaran.operations.local.restore.LocalRestore;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.ProgressLine;
 import java.nio.file.Path;

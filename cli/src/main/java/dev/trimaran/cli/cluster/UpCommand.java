@@ -1,13 +1,13 @@
 package dev.trimaran.cli.cluster;
 
-import dev.trimaran.admin.local.FlagChange;
-import dev.trimaran.admin.local.LayoutRequest;
-import dev.trimaran.admin.local.LocalCluster;
-import dev.trimaran.admin.local.RingRequest;
-import dev.trimaran.admin.local.SecurityRequest;
-import dev.trimaran.admin.local.UpOptions;
-import dev.trimaran.admin.local.directory.ServerFlags;
-import dev.trimaran.admin.local.layout.ClusterDirectory;
+import dev.trimaran.operations.local.FlagChange;
+import dev.trimaran.operations.local.LayoutRequest;
+import dev.trimaran.operations.local.LocalCluster;
+import dev.trimaran.operations.local.RingRequest;
+import dev.trimaran.operations.local.SecurityRequest;
+import dev.trimaran.operations.local.UpOptions;
+import dev.trimaran.operations.local.directory.ServerFlags;
+import dev.trimaran.operations.local.layout.ClusterDirectory;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.output.Confirmation;
 import dev.trimaran.cli.output.ConsoleCommand;

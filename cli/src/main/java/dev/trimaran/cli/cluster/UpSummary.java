@@ -1,10 +1,10 @@
 package dev.trimaran.cli.cluster;
 
-import dev.trimaran.admin.local.LocalCluster;
-import dev.trimaran.admin.local.layout.ClusterDirectory;
-import dev.trimaran.admin.local.layout.Layout;
-import dev.trimaran.admin.local.layout.Layout.Member;
-import dev.trimaran.admin.local.security.ClientExamples;
+import dev.trimaran.operations.local.LocalCluster;
+import dev.trimaran.operations.local.layout.ClusterDirectory;
+import dev.trimaran.operations.local.layout.Layout;
+import dev.trimaran.operations.local.layout.Layout.Member;
+import dev.trimaran.operations.local.security.ClientExamples;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.client.local.LocalCredentials;
 import java.io.PrintStream;

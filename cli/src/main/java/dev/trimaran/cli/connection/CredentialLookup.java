@@ -1,6 +1,6 @@
 package dev.trimaran.cli.connection;
 
-import dev.trimaran.admin.local.layout.ClusterDirectory;
+import dev.trimaran.operations.local.layout.ClusterDirectory;
 import dev.trimaran.base.file.HomePaths;
 import dev.trimaran.base.tls.ClientTls;
 import dev.trimaran.base.tls.ClientTls.Identity;

@@ -1,6 +1,6 @@
 package dev.trimaran.cli.connection;
 
-import dev.trimaran.admin.local.layout.ClusterDirectory;
+import dev.trimaran.operations.local.layout.ClusterDirectory;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Endpoints;
 import dev.trimaran.client.config.Service;

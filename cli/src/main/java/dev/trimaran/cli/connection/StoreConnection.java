@@ -1,6 +1,6 @@
 package dev.trimaran.cli.connection;
 
-import dev.trimaran.admin.connection.kv.KvConnection;
+import dev.trimaran.operations.connection.kv.KvConnection;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Service;

@@ -1,6 +1,6 @@
 package dev.trimaran.cli.demo;
 
-import dev.trimaran.admin.demo.DemoOrders;
+import dev.trimaran.operations.demo.DemoOrders;
 import dev.trimaran.base.file.Platform;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.projection.JdbcDatabase;

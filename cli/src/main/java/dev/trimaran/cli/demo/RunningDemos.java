@@ -2,8 +2,8 @@ package dev.trimaran.cli.demo;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import dev.trimaran.admin.local.layout.ClusterDirectory;
-import dev.trimaran.admin.local.layout.NodeProcess;
+import dev.trimaran.operations.local.layout.ClusterDirectory;
+import dev.trimaran.operations.local.layout.NodeProcess;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.failure.TrimaranException;

@@ -1,10 +1,10 @@
 package dev.trimaran.cli.member;
 
-import dev.trimaran.admin.connection.member.Listings;
-import dev.trimaran.admin.connection.member.MemberClient;
-import dev.trimaran.admin.local.LocalMembers;
-import dev.trimaran.admin.member.ChangeMonitor;
-import dev.trimaran.admin.member.WaitLimit;
+import dev.trimaran.operations.connection.member.Listings;
+import dev.trimaran.operations.connection.member.MemberClient;
+import dev.trimaran.operations.local.LocalMembers;
+import dev.trimaran.operations.member.ChangeMonitor;
+import dev.trimaran.operations.member.WaitLimit;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.ProgressLine;
 import dev.trimaran.raft.client.members.ClusterMember;

@@ -1,8 +1,8 @@
 package dev.trimaran.cli.member;
 
-import static dev.trimaran.admin.local.layout.ClusterDirectory.shellQuote;
+import static dev.trimaran.operations.local.layout.ClusterDirectory.shellQuote;
 
-import dev.trimaran.admin.connection.member.Listings;
+import dev.trimaran.operations.connection.member.Listings;
 import dev.trimaran.raft.client.members.ClusterMember;
 import dev.trimaran.raft.client.members.MemberListing;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.trimaran.cli.member;
 
 import static dev.trimaran.cli.output.Table.orDash;
 
-import dev.trimaran.admin.connection.member.Listings;
-import dev.trimaran.admin.connection.member.MemberClient;
+import dev.trimaran.operations.connection.member.Listings;
+import dev.trimaran.operations.connection.member.MemberClient;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.Table;
 import dev.trimaran.client.failure.TrimaranException;

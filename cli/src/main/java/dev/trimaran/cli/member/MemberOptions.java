@@ -1,7 +1,7 @@
 package dev.trimaran.cli.member;
 
-import dev.trimaran.admin.connection.member.MemberClient;
-import dev.trimaran.admin.local.LocalMembers;
+import dev.trimaran.operations.connection.member.MemberClient;
+import dev.trimaran.operations.local.LocalMembers;
 import dev.trimaran.cli.connection.Login;
 import dev.trimaran.cli.connection.StoreConnection;
 import dev.trimaran.client.config.Service;

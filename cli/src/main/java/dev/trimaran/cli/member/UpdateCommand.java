@@ -1,8 +1,8 @@
 package dev.trimaran.cli.member;
 
-import dev.trimaran.admin.connection.member.Listings;
-import dev.trimaran.admin.connection.member.MemberClient;
-import dev.trimaran.admin.local.LocalMembers;
+import dev.trimaran.operations.connection.member.Listings;
+import dev.trimaran.operations.connection.member.MemberClient;
+import dev.trimaran.operations.local.LocalMembers;
 import dev.trimaran.raft.client.members.ClusterMember;
 import dev.trimaran.raft.client.members.UpdateMemberRequest;
 import java.util.List;

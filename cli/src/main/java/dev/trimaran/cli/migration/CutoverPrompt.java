@@ -1,7 +1,7 @@
 package dev.trimaran.cli.migration;
 
-import dev.trimaran.admin.migration.model.Cutover;
-import dev.trimaran.admin.model.ProgressListener;
+import dev.trimaran.operations.importer.model.Cutover;
+import dev.trimaran.operations.model.ProgressListener;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.client.failure.Failures;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package dev.trimaran.cli.migration;
 
-import dev.trimaran.admin.migration.Import;
-import dev.trimaran.admin.migration.job.ImportJob;
-import dev.trimaran.admin.migration.model.Cutover;
-import dev.trimaran.admin.migration.model.ImportOptions;
-import dev.trimaran.admin.migration.model.ImportReport;
-import dev.trimaran.admin.migration.model.PostgresSource;
-import dev.trimaran.admin.migration.model.Source;
+import dev.trimaran.operations.importer.Import;
+import dev.trimaran.operations.importer.job.ImportJob;
+import dev.trimaran.operations.importer.model.Cutover;
+import dev.trimaran.operations.importer.model.ImportOptions;
+import dev.trimaran.operations.importer.model.ImportReport;
+import dev.trimaran.operations.importer.model.PostgresSource;
+import dev.trimaran.operations.importer.model.Source;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.ProgressLine;
 import dev.trimaran.client.config.Service;

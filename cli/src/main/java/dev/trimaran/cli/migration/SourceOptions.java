@@ -2,8 +2,8 @@ package dev.trimaran.cli.migration;
 
 import static dev.trimaran.client.failure.TrimaranException.usage;
 
-import dev.trimaran.admin.migration.model.PostgresSource;
-import dev.trimaran.admin.migration.model.Source;
+import dev.trimaran.operations.importer.model.PostgresSource;
+import dev.trimaran.operations.importer.model.Source;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Endpoints;
 import dev.trimaran.client.config.Service;

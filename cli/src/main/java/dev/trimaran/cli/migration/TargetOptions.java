@@ -1,6 +1,6 @@
 package dev.trimaran.cli.migration;
 
-import dev.trimaran.admin.migration.model.Target;
+import dev.trimaran.operations.importer.model.Target;
 import dev.trimaran.cli.connection.CredentialLookup;
 import dev.trimaran.cli.connection.Login;
 import dev.trimaran.cli.connection.Selection;

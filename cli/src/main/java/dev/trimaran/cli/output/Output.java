@@ -2,7 +2,7 @@ package dev.trimaran.cli.output;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimaran.admin.text.Json;
+import dev.trimaran.operations.text.Json;
 import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
 import java.io.PrintStream;

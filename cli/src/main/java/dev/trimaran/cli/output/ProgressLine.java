@@ -1,7 +1,7 @@
 package dev.trimaran.cli.output;
 
-import dev.trimaran.admin.model.ProgressListener;
-import dev.trimaran.admin.text.ByteSize;
+import dev.trimaran.operations.model.ProgressListener;
+import dev.trimaran.operations.text.ByteSize;
 import java.time.Duration;
 import java.util.Locale;
 

@@ -1,6 +1,6 @@
 package dev.trimaran.cli.output;
 
-import dev.trimaran.admin.text.Json;
+import dev.trimaran.operations.text.Json;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package dev.trimaran.cli.projection;
 
-import dev.trimaran.admin.model.ProgressListener.Unit;
+import dev.trimaran.operations.model.ProgressListener.Unit;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.ProgressLine;
 import dev.trimaran.cli.stream.EventOptions;

@@ -2,7 +2,7 @@ package dev.trimaran.cli.ring;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimaran.admin.local.LocalRing;
+import dev.trimaran.operations.local.LocalRing;
 import dev.trimaran.cli.cache.CacheOptions;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.cache.RingReply;

@@ -2,7 +2,7 @@ package dev.trimaran.cli.ring;
 
 import static dev.trimaran.cli.output.Table.orDash;
 
-import dev.trimaran.admin.text.ByteSize;
+import dev.trimaran.operations.text.ByteSize;
 import dev.trimaran.cli.output.Table;
 import dev.trimaran.client.cache.RingReply;
 import java.io.PrintStream;

@@ -1,7 +1,7 @@
 package dev.trimaran.cli.status;
 
-import dev.trimaran.admin.connection.cache.CacheConnection;
-import dev.trimaran.admin.text.ByteSize;
+import dev.trimaran.operations.connection.cache.CacheConnection;
+import dev.trimaran.operations.text.ByteSize;
 import dev.trimaran.cli.cache.CacheStatus;
 import dev.trimaran.cli.cache.RingHealth;
 import dev.trimaran.cli.connection.Selection;

@@ -1,6 +1,6 @@
 package dev.trimaran.cli.status;
 
-import dev.trimaran.admin.connection.kv.EndpointStatus;
+import dev.trimaran.operations.connection.kv.EndpointStatus;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Endpoints;
 import dev.trimaran.client.config.Service;

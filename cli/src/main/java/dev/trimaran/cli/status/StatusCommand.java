@@ -1,7 +1,7 @@
 package dev.trimaran.cli.status;
 
-import dev.trimaran.admin.connection.kv.EndpointStatus;
-import dev.trimaran.admin.text.ByteSize;
+import dev.trimaran.operations.connection.kv.EndpointStatus;
+import dev.trimaran.operations.text.ByteSize;
 import dev.trimaran.cli.connection.ClusterOptions;
 import dev.trimaran.cli.connection.Selection;
 import dev.trimaran.cli.model.ExitCode;

@@ -1,6 +1,6 @@
 package dev.trimaran.cli.stream;
 
-import dev.trimaran.admin.backup.EventBackups;
+import dev.trimaran.operations.backup.EventBackups;
 import dev.trimaran.cli.backup.KeyOptions;
 import dev.trimaran.cli.backup.Omission;
 import dev.trimaran.cli.output.ConsoleCommand;

@@ -1,6 +1,6 @@
 package dev.trimaran.cli.stream;
 
-import dev.trimaran.admin.connection.events.EventConnection;
+import dev.trimaran.operations.connection.events.EventConnection;
 import dev.trimaran.cli.connection.CredentialLookup;
 import dev.trimaran.cli.connection.Login;
 import dev.trimaran.cli.connection.Selection;

@@ -1,8 +1,8 @@
 package dev.trimaran.cli.stream;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.admin.connection.events.EventClient;
-import dev.trimaran.admin.text.Json;
+import dev.trimaran.operations.connection.events.EventClient;
+import dev.trimaran.operations.text.Json;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.client.streams.ReadResp;

@@ -1,8 +1,8 @@
 package dev.trimaran.cli.stream;
 
-import static dev.trimaran.admin.connection.events.EventClient.identifier;
+import static dev.trimaran.operations.connection.events.EventClient.identifier;
 
-import dev.trimaran.admin.connection.events.EventClient;
+import dev.trimaran.operations.connection.events.EventClient;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.failure.TrimaranException;

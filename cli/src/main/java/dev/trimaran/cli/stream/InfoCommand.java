@@ -1,6 +1,6 @@
 package dev.trimaran.cli.stream;
 
-import dev.trimaran.admin.connection.events.EventClient;
+import dev.trimaran.operations.connection.events.EventClient;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.events.client.streams.ReadResp;
 import java.util.Iterator;

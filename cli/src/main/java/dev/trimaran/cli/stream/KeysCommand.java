@@ -1,6 +1,6 @@
 package dev.trimaran.cli.stream;
 
-import dev.trimaran.admin.backup.EventBackups;
+import dev.trimaran.operations.backup.EventBackups;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.events.client.subjects.ImportResp;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.trimaran.cli.stream;
 
-import dev.trimaran.admin.migration.model.PostgresSource;
+import dev.trimaran.operations.importer.model.PostgresSource;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.postgres.PostgresEventLog;

@@ -1,9 +1,9 @@
 package dev.trimaran.cli.stream;
 
-import static dev.trimaran.admin.connection.events.EventClient.identifier;
+import static dev.trimaran.operations.connection.events.EventClient.identifier;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.admin.connection.events.EventClient;
+import dev.trimaran.operations.connection.events.EventClient;
 import dev.trimaran.events.client.shared.Empty;
 import dev.trimaran.events.client.shared.UUID;
 import dev.trimaran.events.client.streams.AppendReq;

@@ -1,7 +1,7 @@
 package dev.trimaran.cli.stream;
 
-import dev.trimaran.admin.connection.events.EventClient;
-import dev.trimaran.admin.migration.events.PostgresStreams;
+import dev.trimaran.operations.connection.events.EventClient;
+import dev.trimaran.operations.importer.events.PostgresStreams;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.events.client.streams.ReadResp;

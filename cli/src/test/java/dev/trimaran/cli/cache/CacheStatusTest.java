@@ -2,7 +2,7 @@ package dev.trimaran.cli.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.admin.connection.cache.InfoFields;
+import dev.trimaran.operations.connection.cache.InfoFields;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

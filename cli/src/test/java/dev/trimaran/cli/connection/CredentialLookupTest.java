@@ -3,7 +3,7 @@ package dev.trimaran.cli.connection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.admin.local.layout.ClusterDirectory;
+import dev.trimaran.operations.local.layout.ClusterDirectory;
 import dev.trimaran.base.tls.ClientTls;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Endpoints;

@@ -2,7 +2,7 @@ package dev.trimaran.cli.output;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.admin.text.Json;
+import dev.trimaran.operations.text.Json;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;

@@ -3,8 +3,8 @@ package dev.trimaran.cli.output;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.admin.model.ProgressListener;
-import dev.trimaran.admin.model.ProgressListener.Unit;
+import dev.trimaran.operations.model.ProgressListener;
+import dev.trimaran.operations.model.ProgressListener.Unit;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;

@@ -1,6 +1,6 @@
 package dev.trimaran.server.config;
 
-import dev.trimaran.admin.format.CacheShape;
+import dev.trimaran.operations.format.CacheShape;
 import dev.trimaran.base.hosting.Hosting;
 import dev.trimaran.cache.cluster.NodeSettings;
 import dev.trimaran.cache.cluster.table.ClusterShape;

@@ -1,8 +1,8 @@
 package dev.trimaran.server.restore;
 
-import dev.trimaran.admin.format.CacheShape;
-import dev.trimaran.admin.format.ClusterBackup;
-import dev.trimaran.admin.format.KeyExport;
+import dev.trimaran.operations.format.CacheShape;
+import dev.trimaran.operations.format.ClusterBackup;
+import dev.trimaran.operations.format.KeyExport;
 import dev.trimaran.events.client.archive.Backup;
 import dev.trimaran.events.client.subjects.SubjectKey;
 import dev.trimaran.events.node.vault.KeyRestore;

@@ -3,7 +3,7 @@ package dev.trimaran.server.restore;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.primitives.Bytes;
-import dev.trimaran.admin.format.ClusterBackup;
+import dev.trimaran.operations.format.ClusterBackup;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.events.client.archive.ArchivedEntry;
 import dev.trimaran.events.client.archive.Backup;

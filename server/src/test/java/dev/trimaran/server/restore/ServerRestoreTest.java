@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.admin.format.BackupManifest;
-import dev.trimaran.admin.format.CacheShape;
-import dev.trimaran.admin.format.ClusterBackupWriter;
-import dev.trimaran.admin.format.KeyExport;
+import dev.trimaran.operations.format.BackupManifest;
+import dev.trimaran.operations.format.CacheShape;
+import dev.trimaran.operations.format.ClusterBackupWriter;
+import dev.trimaran.operations.format.KeyExport;
 import dev.trimaran.events.client.archive.ArchivedEntry;
 import dev.trimaran.events.client.archive.Backup;
 import dev.trimaran.events.client.archive.BackupWriter;

@@ -25,7 +25,7 @@ final class ForbiddenCode implements SourceRule {
   public List<String> violations(SourceFile file) {
     boolean library = !file.isTest() && LIBRARIES.stream().anyMatch(file::isIn);
     boolean core = !file.isTest() && CORES.stream().anyMatch(file::isIn);
-    boolean tool = !file.isTest() && (file.isIn("cli") || file.isIn("api/admin"));
+    boolean tool = !file.isTest() && (file.isIn("cli") || file.isIn("operations"));
     List<String> found = new ArrayList<>();
     new TreeScanner<Void, Void>() {
       @Override

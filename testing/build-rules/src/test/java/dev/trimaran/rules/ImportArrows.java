@@ -89,11 +89,11 @@ final class ImportArrows {
                   "events.client",
                   "events.toolkit",
                   "events.toolkit.remote")),
-          Map.entry("admin.format", Set.of("base", "events.client")),
+          Map.entry("operations.format", Set.of("base", "events.client")),
           Map.entry(
-              "admin",
+              "operations",
               Set.of(
-                  "admin.format",
+                  "operations.format",
                   "client",
                   "pki",
                   "cache.core",
@@ -105,8 +105,8 @@ final class ImportArrows {
           Map.entry(
               "cli",
               Set.of(
-                  "admin",
-                  "admin.format",
+                  "operations",
+                  "operations.format",
                   "client",
                   "base",
                   "pki",
@@ -118,7 +118,7 @@ final class ImportArrows {
           Map.entry(
               "server",
               Set.of(
-                  "admin.format",
+                  "operations.format",
                   "base",
                   "pki",
                   "io",

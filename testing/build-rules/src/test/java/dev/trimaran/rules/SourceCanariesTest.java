@@ -186,7 +186,7 @@ class SourceCanariesTest {
   void adminNeitherExitsNorBuildsChannels() {
     String code = "import io.grpc.ManagedChannelBuilder; class A { void a() { System.exit(1); } }";
     assertThat(
-            new ForbiddenCode().violations(SourceFile.of("api/admin/src/main/java/A.java", code)))
+            new ForbiddenCode().violations(SourceFile.of("operations/src/main/java/A.java", code)))
         .satisfiesExactly(
             found -> assertThat(found).contains("connect through api/client"),
             found -> assertThat(found).contains("acts as a program"));

@@ -1,6 +1,6 @@
 /**
  * Clients of the cache, or of another server of the Redis protocol. Tools use {@link
- * dev.trimaran.admin.connection.cache.CacheConnection}, which connects for each request.
+ * dev.trimaran.operations.connection.cache.CacheConnection}, which connects for each request.
  * Applications use {@link dev.trimaran.client.cache.Caches}:
  *
  * <pre>

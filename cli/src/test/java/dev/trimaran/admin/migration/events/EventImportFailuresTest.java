@@ -1,4 +1,4 @@
-package dev.trimaran.admin.migration.events;
+package dev.trimaran.operations.importer.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

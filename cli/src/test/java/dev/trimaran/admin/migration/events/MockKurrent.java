@@ -1,7 +1,7 @@
-package dev.trimaran.admin.migration.events;
+package dev.trimaran.operations.importer.events;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.admin.connection.events.EventClient;
+import dev.trimaran.operations.connection.events.EventClient;
 import dev.trimaran.events.client.persistent.ListReq;
 import dev.trimaran.events.client.persistent.ListResp;
 import dev.trimaran.events.client.persistent.PersistentSubscriptionsGrpc;

@@ -1,4 +1,4 @@
-package dev.trimaran.admin.migration.redis;
+package dev.trimaran.operations.importer.redis;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.stream.Collectors.joining;

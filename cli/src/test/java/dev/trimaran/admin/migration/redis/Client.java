@@ -1,8 +1,8 @@
-package dev.trimaran.admin.migration.redis;
+package dev.trimaran.operations.importer.redis;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.trimaran.admin.connection.cache.InfoFields;
+import dev.trimaran.operations.connection.cache.InfoFields;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

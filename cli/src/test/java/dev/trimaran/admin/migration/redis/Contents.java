@@ -1,6 +1,6 @@
-package dev.trimaran.admin.migration.redis;
+package dev.trimaran.operations.importer.redis;
 
-import dev.trimaran.admin.connection.cache.InfoFields;
+import dev.trimaran.operations.connection.cache.InfoFields;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,4 +1,4 @@
-package dev.trimaran.admin.migration.redis;
+package dev.trimaran.operations.importer.redis;
 
 import dev.trimaran.cache.node.Cache;
 import dev.trimaran.cache.node.CacheSettings;

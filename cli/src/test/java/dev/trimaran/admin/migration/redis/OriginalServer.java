@@ -1,4 +1,4 @@
-package dev.trimaran.admin.migration.redis;
+package dev.trimaran.operations.importer.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;

@@ -1,9 +1,9 @@
-package dev.trimaran.admin.migration.redis;
+package dev.trimaran.operations.importer.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.admin.local.layout.ClusterDirectory;
-import dev.trimaran.admin.migration.redis.OriginalServer.Release;
+import dev.trimaran.operations.local.layout.ClusterDirectory;
+import dev.trimaran.operations.importer.redis.OriginalServer.Release;
 import dev.trimaran.cli.ProcessCluster;
 import dev.trimaran.cli.RunningCommand;
 import dev.trimaran.client.config.Service;

@@ -1,8 +1,8 @@
-package dev.trimaran.admin.migration.redis;
+package dev.trimaran.operations.importer.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.admin.migration.redis.OriginalServer.Release;
+import dev.trimaran.operations.importer.redis.OriginalServer.Release;
 import dev.trimaran.cli.Invocation;
 import dev.trimaran.cli.RunningCommand;
 import dev.trimaran.io.loopback.FreePorts;

@@ -1,8 +1,8 @@
-package dev.trimaran.admin.migration.redis;
+package dev.trimaran.operations.importer.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.admin.migration.model.Source;
+import dev.trimaran.operations.importer.model.Source;
 import dev.trimaran.cli.RunningCommand;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Service;

@@ -1,5 +1,5 @@
 /** Importer tests that need a server and the CLI. */
 @NullMarked
-package dev.trimaran.admin.migration.redis;
+package dev.trimaran.operations.importer.redis;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,8 @@
 package dev.trimaran.apichaos.uptime;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.admin.connection.events.EventClient;
-import dev.trimaran.admin.connection.events.EventConnection;
+import dev.trimaran.operations.connection.events.EventClient;
+import dev.trimaran.operations.connection.events.EventConnection;
 import dev.trimaran.chaos.process.cluster.Port;
 import dev.trimaran.events.client.failover.CallFailure;
 import dev.trimaran.events.client.failover.CallOutcome;

@@ -1,7 +1,7 @@
 package dev.trimaran.apichaos.uptime;
 
-import dev.trimaran.admin.connection.events.EventClient;
-import dev.trimaran.admin.connection.events.GroupSettings;
+import dev.trimaran.operations.connection.events.EventClient;
+import dev.trimaran.operations.connection.events.GroupSettings;
 import dev.trimaran.events.client.persistent.CreateReq;
 import dev.trimaran.events.client.persistent.DeleteReq;
 import dev.trimaran.events.client.persistent.PersistentSubscriptionsGrpc;

@@ -1,7 +1,7 @@
 package dev.trimaran.apichaos.uptime;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.admin.connection.kv.KvConnection;
+import dev.trimaran.operations.connection.kv.KvConnection;
 import dev.trimaran.chaos.process.cluster.Port;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvException;

@@ -1,5 +1,0 @@
-/** Single requests of the tools to the cache or to Redis. */
-@NullMarked
-package dev.trimaran.admin.connection.cache;
-
-import org.jspecify.annotations.NullMarked;

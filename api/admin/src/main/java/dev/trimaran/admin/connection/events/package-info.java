@@ -1,5 +1,0 @@
-/** Connections to the event store, or to KurrentDB. */
-@NullMarked
-package dev.trimaran.admin.connection.events;
-
-import org.jspecify.annotations.NullMarked;

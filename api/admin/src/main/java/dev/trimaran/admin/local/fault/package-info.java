@@ -1,5 +1,0 @@
-/** Kills, pauses and partitions the nodes of a local cluster for a limited time. */
-@NullMarked
-package dev.trimaran.admin.local.fault;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Creates, renews and checks the certificates and passwords of a secure local cluster. */
-@NullMarked
-package dev.trimaran.admin.local.security;
-
-import org.jspecify.annotations.NullMarked;

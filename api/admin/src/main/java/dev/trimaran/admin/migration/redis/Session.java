@@ -1,8 +1,0 @@
-package dev.trimaran.admin.migration.redis;
-
-/**
- * One set of connections, which lasts until either side fails.
- *
- * @param changes is subscribed to the source only if the import follows changes
- */
-record Session(SourceNodes source, TargetCache target, ChangedKeys changes, Guards guards) {}

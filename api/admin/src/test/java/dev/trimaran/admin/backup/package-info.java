@@ -1,4 +1,0 @@
-@NullMarked
-package dev.trimaran.admin.backup;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.trimaran.admin.format;
-
-import org.jspecify.annotations.NullMarked;

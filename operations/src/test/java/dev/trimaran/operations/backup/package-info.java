@@ -1,0 +1,4 @@
+@NullMarked
+package dev.trimaran.operations.backup;
+
+import org.jspecify.annotations.NullMarked;

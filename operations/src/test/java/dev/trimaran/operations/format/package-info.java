@@ -1,0 +1,4 @@
+@NullMarked
+package dev.trimaran.operations.format;
+
+import org.jspecify.annotations.NullMarked;
