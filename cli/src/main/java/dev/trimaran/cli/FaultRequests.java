@@ -2,9 +2,9 @@ package dev.trimaran.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.cli.output.Console;
 import dev.trimaran.operations.local.fault.FaultWarmUp;
 import dev.trimaran.operations.text.Json;
-import dev.trimaran.cli.output.Console;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;

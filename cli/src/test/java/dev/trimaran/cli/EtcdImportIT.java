@@ -15,8 +15,8 @@ import static dev.trimaran.raft.client.KvClient.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.operations.local.layout.ClusterDirectory;
 import dev.trimaran.client.config.Service;
+import dev.trimaran.operations.local.layout.ClusterDirectory;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.etcd.DeleteRangeRequest;
 import dev.trimaran.raft.client.mvcc.Event;

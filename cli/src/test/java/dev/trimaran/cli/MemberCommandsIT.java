@@ -2,9 +2,9 @@ package dev.trimaran.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.operations.local.layout.ClusterDirectory;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.io.loopback.FreePorts;
+import dev.trimaran.operations.local.layout.ClusterDirectory;
 import dev.trimaran.testsupport.Await;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,12 +2,12 @@ package dev.trimaran.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.operations.format.BackupManifest.Contents;
-import dev.trimaran.operations.format.ClusterBackup;
-import dev.trimaran.operations.local.layout.ClusterDirectory;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.local.LocalCredentials;
 import dev.trimaran.client.local.LocalCredentials.Password;
+import dev.trimaran.operations.format.BackupManifest.Contents;
+import dev.trimaran.operations.format.ClusterBackup;
+import dev.trimaran.operations.local.layout.ClusterDirectory;
 import dev.trimaran.pki.CertificateAuthority;
 import dev.trimaran.pki.CertificateRequest;
 import dev.trimaran.pki.Credential;

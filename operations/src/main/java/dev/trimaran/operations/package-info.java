@@ -1,6 +1,7 @@
 /**
  * The work behind the operator's commands. The module {@code cli} parses flags and prints results;
- * this module prints nothing, and reports progress to a listener. It is not an API for applications.
+ * this module prints nothing, and reports progress to a listener. It is not an API for
+ * applications.
  *
  * <pre>
  *   command                 package     start reading at

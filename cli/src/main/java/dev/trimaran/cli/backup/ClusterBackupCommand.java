@@ -1,13 +1,13 @@
 package dev.trimaran.cli.backup;
 
+import dev.trimaran.cli.output.ConsoleCommand;
+import dev.trimaran.cli.output.ProgressLine;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.operations.backup.BackupDirectory;
 import dev.trimaran.operations.backup.BackupKeys;
 import dev.trimaran.operations.format.BackupManifest;
 import dev.trimaran.operations.model.ProgressListener;
 import dev.trimaran.operations.text.ByteSize;
-import dev.trimaran.cli.output.ConsoleCommand;
-import dev.trimaran.cli.output.ProgressLine;
-import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package dev.trimaran.cli.cache;
 
-import dev.trimaran.operations.connection.cache.CacheConnection;
 import dev.trimaran.cli.connection.CredentialLookup;
 import dev.trimaran.cli.connection.Login;
 import dev.trimaran.cli.connection.Selection;
@@ -8,6 +7,7 @@ import dev.trimaran.cli.connection.TlsOptions;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.config.ServiceConfig;
+import dev.trimaran.operations.connection.cache.CacheConnection;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

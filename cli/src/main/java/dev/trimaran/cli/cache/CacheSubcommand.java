@@ -2,11 +2,11 @@ package dev.trimaran.cli.cache;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimaran.operations.connection.cache.InfoFields;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.operations.connection.cache.InfoFields;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package dev.trimaran.cli.cache;
 
-import dev.trimaran.operations.backup.CacheExport;
-import dev.trimaran.operations.backup.RdbFormat;
-import dev.trimaran.operations.text.ByteSize;
 import dev.trimaran.cache.core.store.rdb.RdbVersion;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.ProgressLine;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.operations.backup.CacheExport;
+import dev.trimaran.operations.backup.RdbFormat;
+import dev.trimaran.operations.text.ByteSize;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;

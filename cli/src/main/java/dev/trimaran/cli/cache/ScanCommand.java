@@ -1,8 +1,8 @@
 package dev.trimaran.cli.cache;
 
-import dev.trimaran.operations.connection.cache.RedisReply;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.operations.connection.cache.RedisReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.trimaran.cli.cluster;
 
-import dev.trimaran.operations.local.LocalCluster;
-import dev.trimaran.operations.model.ProgressListener;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.output.ConsoleCommand;
+import dev.trimaran.operations.local.LocalCluster;
+import dev.trimaran.operations.model.ProgressListener;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

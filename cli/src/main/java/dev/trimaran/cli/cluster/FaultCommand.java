@@ -1,9 +1,9 @@
 package dev.trimaran.cli.cluster;
 
-import dev.trimaran.operations.local.fault.Fault;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.operations.local.fault.Fault;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.trimaran.cli.cluster;
 
-import dev.trimaran.operations.local.directory.WritableDirectory;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.operations.local.directory.WritableDirectory;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;

@@ -1,10 +1,10 @@
 package dev.trimaran.cli.cluster;
 
+import dev.trimaran.cli.output.ConsoleCommand;
+import dev.trimaran.cli.output.Table;
 import dev.trimaran.operations.local.directory.WritableDirectory;
 import dev.trimaran.operations.local.layout.Layout.Member;
 import dev.trimaran.operations.local.layout.NodeProcess;
-import dev.trimaran.cli.output.ConsoleCommand;
-import dev.trimaran.cli.output.Table;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

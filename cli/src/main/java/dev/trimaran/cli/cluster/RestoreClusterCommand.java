@@ -1,8 +1,8 @@
 package dev.trimaran.cli.cluster;
 
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.operations.local.directory.ServerFlags;
 import dev.trimaran.operations.local.restore.LocalRestore;
-import dev.trimaran.cli.output.ConsoleCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.trimaran.cli.cluster;
 
+import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.operations.format.ClusterBackup;
 import dev.trimaran.operations.local.layout.Layout;
 import dev.trimaran.operations.local.restore.LocalRestore;
-import dev.trimaran.cli.output.ConsoleCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.trimaran.cli.cluster;
 
-import dev.trimaran.operations.local.layout.Layout;
-import dev.trimaran.operations.local.restore.LocalRestore;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.ProgressLine;
+import dev.trimaran.operations.local.layout.Layout;
+import dev.trimaran.operations.local.restore.LocalRestore;
 import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

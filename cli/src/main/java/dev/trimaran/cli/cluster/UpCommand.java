@@ -1,5 +1,10 @@
 package dev.trimaran.cli.cluster;
 
+import dev.trimaran.cli.model.Converters;
+import dev.trimaran.cli.output.Confirmation;
+import dev.trimaran.cli.output.ConsoleCommand;
+import dev.trimaran.cli.output.ProgressLine;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.operations.local.FlagChange;
 import dev.trimaran.operations.local.LayoutRequest;
 import dev.trimaran.operations.local.LocalCluster;
@@ -8,11 +13,6 @@ import dev.trimaran.operations.local.SecurityRequest;
 import dev.trimaran.operations.local.UpOptions;
 import dev.trimaran.operations.local.directory.ServerFlags;
 import dev.trimaran.operations.local.layout.ClusterDirectory;
-import dev.trimaran.cli.model.Converters;
-import dev.trimaran.cli.output.Confirmation;
-import dev.trimaran.cli.output.ConsoleCommand;
-import dev.trimaran.cli.output.ProgressLine;
-import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

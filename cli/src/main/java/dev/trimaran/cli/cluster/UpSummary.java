@@ -1,12 +1,12 @@
 package dev.trimaran.cli.cluster;
 
+import dev.trimaran.cli.output.Output;
+import dev.trimaran.client.local.LocalCredentials;
 import dev.trimaran.operations.local.LocalCluster;
 import dev.trimaran.operations.local.layout.ClusterDirectory;
 import dev.trimaran.operations.local.layout.Layout;
 import dev.trimaran.operations.local.layout.Layout.Member;
 import dev.trimaran.operations.local.security.ClientExamples;
-import dev.trimaran.cli.output.Output;
-import dev.trimaran.client.local.LocalCredentials;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package dev.trimaran.cli.connection;
 
-import dev.trimaran.operations.local.layout.ClusterDirectory;
 import dev.trimaran.base.file.HomePaths;
 import dev.trimaran.base.tls.ClientTls;
 import dev.trimaran.base.tls.ClientTls.Identity;
@@ -11,6 +10,7 @@ import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.discovery.PaddedPassword;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.local.LocalCredentials;
+import dev.trimaran.operations.local.layout.ClusterDirectory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

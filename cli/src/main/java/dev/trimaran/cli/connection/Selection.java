@@ -1,12 +1,12 @@
 package dev.trimaran.cli.connection;
 
-import dev.trimaran.operations.local.layout.ClusterDirectory;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Endpoints;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.discovery.SeedNode;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.operations.local.layout.ClusterDirectory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.trimaran.cli.connection;
 
-import dev.trimaran.operations.connection.kv.KvConnection;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Service;
+import dev.trimaran.operations.connection.kv.KvConnection;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

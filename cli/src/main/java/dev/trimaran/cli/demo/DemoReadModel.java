@@ -1,6 +1,5 @@
 package dev.trimaran.cli.demo;
 
-import dev.trimaran.operations.demo.DemoOrders;
 import dev.trimaran.base.file.Platform;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.projection.JdbcDatabase;
@@ -8,6 +7,7 @@ import dev.trimaran.events.toolkit.projection.Projector;
 import dev.trimaran.events.toolkit.projection.RunningProjection;
 import dev.trimaran.events.toolkit.projection.SqlProjection;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
+import dev.trimaran.operations.demo.DemoOrders;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;

@@ -2,11 +2,11 @@ package dev.trimaran.cli.demo;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import dev.trimaran.operations.local.layout.ClusterDirectory;
-import dev.trimaran.operations.local.layout.NodeProcess;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.operations.local.layout.ClusterDirectory;
+import dev.trimaran.operations.local.layout.NodeProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

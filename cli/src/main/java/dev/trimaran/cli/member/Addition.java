@@ -1,10 +1,10 @@
 package dev.trimaran.cli.member;
 
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.operations.connection.member.Listings;
 import dev.trimaran.operations.connection.member.MemberClient;
 import dev.trimaran.operations.local.LocalMembers;
 import dev.trimaran.operations.member.ChangeMonitor;
-import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.raft.client.members.AddMemberRequest;
 import dev.trimaran.raft.client.members.ClusterMember;
 import dev.trimaran.raft.client.members.MemberChange;

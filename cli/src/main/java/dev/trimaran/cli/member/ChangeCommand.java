@@ -1,12 +1,12 @@
 package dev.trimaran.cli.member;
 
+import dev.trimaran.cli.output.ConsoleCommand;
+import dev.trimaran.cli.output.ProgressLine;
 import dev.trimaran.operations.connection.member.Listings;
 import dev.trimaran.operations.connection.member.MemberClient;
 import dev.trimaran.operations.local.LocalMembers;
 import dev.trimaran.operations.member.ChangeMonitor;
 import dev.trimaran.operations.member.WaitLimit;
-import dev.trimaran.cli.output.ConsoleCommand;
-import dev.trimaran.cli.output.ProgressLine;
 import dev.trimaran.raft.client.members.ClusterMember;
 import dev.trimaran.raft.client.members.MemberListing;
 import java.io.IOException;

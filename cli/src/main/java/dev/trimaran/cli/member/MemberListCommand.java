@@ -2,12 +2,12 @@ package dev.trimaran.cli.member;
 
 import static dev.trimaran.cli.output.Table.orDash;
 
-import dev.trimaran.operations.connection.member.Listings;
-import dev.trimaran.operations.connection.member.MemberClient;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.Table;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Rejected;
+import dev.trimaran.operations.connection.member.Listings;
+import dev.trimaran.operations.connection.member.MemberClient;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.members.ClusterMember;
 import dev.trimaran.raft.client.members.MemberListing;

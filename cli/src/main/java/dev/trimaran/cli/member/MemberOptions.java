@@ -1,10 +1,10 @@
 package dev.trimaran.cli.member;
 
-import dev.trimaran.operations.connection.member.MemberClient;
-import dev.trimaran.operations.local.LocalMembers;
 import dev.trimaran.cli.connection.Login;
 import dev.trimaran.cli.connection.StoreConnection;
 import dev.trimaran.client.config.Service;
+import dev.trimaran.operations.connection.member.MemberClient;
+import dev.trimaran.operations.local.LocalMembers;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

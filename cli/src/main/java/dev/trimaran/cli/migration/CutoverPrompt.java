@@ -1,9 +1,9 @@
 package dev.trimaran.cli.migration;
 
-import dev.trimaran.operations.importer.model.Cutover;
-import dev.trimaran.operations.model.ProgressListener;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.client.failure.Failures;
+import dev.trimaran.operations.importer.model.Cutover;
+import dev.trimaran.operations.model.ProgressListener;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;

@@ -1,5 +1,8 @@
 package dev.trimaran.cli.migration;
 
+import dev.trimaran.cli.output.ConsoleCommand;
+import dev.trimaran.cli.output.ProgressLine;
+import dev.trimaran.client.config.Service;
 import dev.trimaran.operations.importer.Import;
 import dev.trimaran.operations.importer.job.ImportJob;
 import dev.trimaran.operations.importer.model.Cutover;
@@ -7,9 +10,6 @@ import dev.trimaran.operations.importer.model.ImportOptions;
 import dev.trimaran.operations.importer.model.ImportReport;
 import dev.trimaran.operations.importer.model.PostgresSource;
 import dev.trimaran.operations.importer.model.Source;
-import dev.trimaran.cli.output.ConsoleCommand;
-import dev.trimaran.cli.output.ProgressLine;
-import dev.trimaran.client.config.Service;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;

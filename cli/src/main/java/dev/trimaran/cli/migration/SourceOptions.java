@@ -2,14 +2,14 @@ package dev.trimaran.cli.migration;
 
 import static dev.trimaran.client.failure.TrimaranException.usage;
 
-import dev.trimaran.operations.importer.model.PostgresSource;
-import dev.trimaran.operations.importer.model.Source;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Endpoints;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.transport.ClientConfigs;
+import dev.trimaran.operations.importer.model.PostgresSource;
+import dev.trimaran.operations.importer.model.Source;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,12 +1,12 @@
 package dev.trimaran.cli.migration;
 
-import dev.trimaran.operations.importer.model.Target;
 import dev.trimaran.cli.connection.CredentialLookup;
 import dev.trimaran.cli.connection.Login;
 import dev.trimaran.cli.connection.Selection;
 import dev.trimaran.cli.connection.TlsOptions;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.client.config.Service;
+import dev.trimaran.operations.importer.model.Target;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

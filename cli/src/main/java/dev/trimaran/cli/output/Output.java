@@ -2,9 +2,9 @@ package dev.trimaran.cli.output;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimaran.operations.text.Json;
 import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.operations.text.Json;
 import java.io.PrintStream;
 import java.util.Arrays;
 import java.util.Base64;

@@ -1,6 +1,5 @@
 package dev.trimaran.cli.projection;
 
-import dev.trimaran.operations.importer.model.PostgresSource;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.process.WorkerAdmin;
@@ -9,6 +8,7 @@ import dev.trimaran.events.toolkit.projection.ProjectionException;
 import dev.trimaran.events.toolkit.projection.ProjectionState;
 import dev.trimaran.events.toolkit.projection.Projector;
 import dev.trimaran.events.toolkit.projection.Quarantined;
+import dev.trimaran.operations.importer.model.PostgresSource;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

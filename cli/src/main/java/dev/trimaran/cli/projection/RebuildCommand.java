@@ -1,11 +1,11 @@
 package dev.trimaran.cli.projection;
 
-import dev.trimaran.operations.model.ProgressListener.Unit;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.ProgressLine;
 import dev.trimaran.cli.stream.EventOptions;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.projection.Projection;
+import dev.trimaran.operations.model.ProgressListener.Unit;
 import java.util.Locale;
 import java.util.Map;
 import picocli.CommandLine.Command;

@@ -1,6 +1,5 @@
 package dev.trimaran.cli.projection;
 
-import dev.trimaran.operations.model.ProgressListener.Unit;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.ProgressLine;
 import dev.trimaran.cli.stream.EventOptions;
@@ -12,6 +11,7 @@ import dev.trimaran.events.toolkit.projection.ProjectionException;
 import dev.trimaran.events.toolkit.projection.Projector;
 import dev.trimaran.events.toolkit.projection.QuarantineException;
 import dev.trimaran.events.toolkit.projection.RunningProjection;
+import dev.trimaran.operations.model.ProgressListener.Unit;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;

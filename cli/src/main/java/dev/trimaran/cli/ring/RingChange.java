@@ -2,11 +2,11 @@ package dev.trimaran.cli.ring;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimaran.operations.local.LocalRing;
 import dev.trimaran.cli.cache.CacheOptions;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.cache.RingReply;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.operations.local.LocalRing;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -2,9 +2,9 @@ package dev.trimaran.cli.ring;
 
 import static dev.trimaran.cli.output.Table.orDash;
 
-import dev.trimaran.operations.text.ByteSize;
 import dev.trimaran.cli.output.Table;
 import dev.trimaran.client.cache.RingReply;
+import dev.trimaran.operations.text.ByteSize;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.trimaran.cli.status;
 
-import dev.trimaran.operations.connection.cache.CacheConnection;
-import dev.trimaran.operations.text.ByteSize;
 import dev.trimaran.cli.cache.CacheStatus;
 import dev.trimaran.cli.cache.RingHealth;
 import dev.trimaran.cli.connection.Selection;
 import dev.trimaran.cli.output.Table;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Denied;
+import dev.trimaran.operations.connection.cache.CacheConnection;
+import dev.trimaran.operations.text.ByteSize;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collections;

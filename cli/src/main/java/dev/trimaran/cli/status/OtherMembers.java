@@ -1,11 +1,11 @@
 package dev.trimaran.cli.status;
 
-import dev.trimaran.operations.connection.kv.EndpointStatus;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Endpoints;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.transport.ClientConfigs;
+import dev.trimaran.operations.connection.kv.EndpointStatus;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvClientConfig;
 import java.time.Duration;

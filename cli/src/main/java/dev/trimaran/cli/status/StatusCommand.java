@@ -1,7 +1,5 @@
 package dev.trimaran.cli.status;
 
-import dev.trimaran.operations.connection.kv.EndpointStatus;
-import dev.trimaran.operations.text.ByteSize;
 import dev.trimaran.cli.connection.ClusterOptions;
 import dev.trimaran.cli.connection.Selection;
 import dev.trimaran.cli.model.ExitCode;
@@ -13,6 +11,8 @@ import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Denied;
 import dev.trimaran.client.kv.RequestErrors;
+import dev.trimaran.operations.connection.kv.EndpointStatus;
+import dev.trimaran.operations.text.ByteSize;
 import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.KvException;
 import dev.trimaran.raft.client.etcd.StatusResponse;

@@ -1,10 +1,10 @@
 package dev.trimaran.cli.stream;
 
-import dev.trimaran.operations.backup.EventBackups;
 import dev.trimaran.cli.backup.KeyOptions;
 import dev.trimaran.cli.backup.Omission;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.ProgressLine;
+import dev.trimaran.operations.backup.EventBackups;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Locale;

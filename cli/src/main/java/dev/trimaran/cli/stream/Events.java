@@ -1,12 +1,12 @@
 package dev.trimaran.cli.stream;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.operations.connection.events.EventClient;
-import dev.trimaran.operations.text.Json;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.client.streams.ReadResp;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
+import dev.trimaran.operations.connection.events.EventClient;
+import dev.trimaran.operations.text.Json;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.util.Iterator;

@@ -2,7 +2,6 @@ package dev.trimaran.cli.stream;
 
 import static dev.trimaran.operations.connection.events.EventClient.identifier;
 
-import dev.trimaran.operations.connection.events.EventClient;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.failure.TrimaranException;
@@ -11,6 +10,7 @@ import dev.trimaran.events.client.persistent.GetInfoReq;
 import dev.trimaran.events.client.persistent.ReplayParkedReq;
 import dev.trimaran.events.client.shared.Empty;
 import dev.trimaran.events.client.streams.ReadResp;
+import dev.trimaran.operations.connection.events.EventClient;
 import java.util.Iterator;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

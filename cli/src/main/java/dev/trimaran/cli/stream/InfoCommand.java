@@ -1,8 +1,8 @@
 package dev.trimaran.cli.stream;
 
-import dev.trimaran.operations.connection.events.EventClient;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.events.client.streams.ReadResp;
+import dev.trimaran.operations.connection.events.EventClient;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.trimaran.cli.stream;
 
-import dev.trimaran.operations.backup.EventBackups;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.events.client.subjects.ImportResp;
+import dev.trimaran.operations.backup.EventBackups;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.trimaran.cli.stream;
 
-import dev.trimaran.operations.importer.model.PostgresSource;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.toolkit.log.EventLogException;
 import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
+import dev.trimaran.operations.importer.model.PostgresSource;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -3,7 +3,6 @@ package dev.trimaran.cli.stream;
 import static dev.trimaran.operations.connection.events.EventClient.identifier;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.operations.connection.events.EventClient;
 import dev.trimaran.events.client.shared.Empty;
 import dev.trimaran.events.client.shared.UUID;
 import dev.trimaran.events.client.streams.AppendReq;
@@ -11,6 +10,7 @@ import dev.trimaran.events.client.streams.DeleteReq;
 import dev.trimaran.events.client.streams.ReadReq;
 import dev.trimaran.events.client.streams.ReadResp;
 import dev.trimaran.events.client.streams.TombstoneReq;
+import dev.trimaran.operations.connection.events.EventClient;
 import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 

@@ -1,12 +1,12 @@
 package dev.trimaran.cli.stream;
 
-import dev.trimaran.operations.connection.events.EventClient;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.ProgressLine;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.client.monitoring.StatsResp;
 import dev.trimaran.events.client.operations.ScavengeResp;
 import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
+import dev.trimaran.operations.connection.events.EventClient;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.trimaran.cli.stream;
 
-import dev.trimaran.operations.connection.events.EventClient;
 import dev.trimaran.cli.output.ConsoleCommand;
+import dev.trimaran.operations.connection.events.EventClient;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,10 +1,10 @@
 package dev.trimaran.cli.stream;
 
-import dev.trimaran.operations.connection.events.EventClient;
-import dev.trimaran.operations.importer.events.PostgresStreams;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.events.client.streams.ReadResp;
+import dev.trimaran.operations.connection.events.EventClient;
+import dev.trimaran.operations.importer.events.PostgresStreams;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.Iterator;

@@ -2,12 +2,12 @@ package dev.trimaran.cli.stream;
 
 import static dev.trimaran.operations.connection.events.EventClient.identifier;
 
-import dev.trimaran.operations.connection.events.GroupSettings;
 import dev.trimaran.cli.model.Converters;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.client.persistent.CreateReq;
 import dev.trimaran.events.client.shared.Empty;
+import dev.trimaran.operations.connection.events.GroupSettings;
 import java.time.Duration;
 import java.util.Map;
 import picocli.CommandLine.Command;

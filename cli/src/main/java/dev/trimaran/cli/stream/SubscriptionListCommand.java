@@ -1,12 +1,12 @@
 package dev.trimaran.cli.stream;
 
-import dev.trimaran.operations.connection.events.EventClient;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.Table;
 import dev.trimaran.events.client.failover.CallFailure;
 import dev.trimaran.events.client.persistent.ListReq;
 import dev.trimaran.events.client.persistent.SubscriptionInfo;
 import dev.trimaran.events.client.shared.Empty;
+import dev.trimaran.operations.connection.events.EventClient;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.PrintStream;

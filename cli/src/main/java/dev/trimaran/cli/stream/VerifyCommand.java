@@ -1,9 +1,9 @@
 package dev.trimaran.cli.stream;
 
-import dev.trimaran.operations.backup.EventBackups;
 import dev.trimaran.cli.backup.Omission;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.events.client.archive.Backup;
+import dev.trimaran.operations.backup.EventBackups;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Locale;

@@ -3,7 +3,6 @@ package dev.trimaran.cli.connection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.operations.local.layout.ClusterDirectory;
 import dev.trimaran.base.tls.ClientTls;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Endpoints;
@@ -12,6 +11,7 @@ import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.discovery.Clusters;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.local.LocalCredentials;
+import dev.trimaran.operations.local.layout.ClusterDirectory;
 import dev.trimaran.pki.CertificateAuthority;
 import dev.trimaran.pki.CertificateRequest;
 import java.io.IOException;

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.operations.demo.DemoOrders;
 import dev.trimaran.cli.output.Console;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.toolkit.memory.MemoryEventLog;
+import dev.trimaran.operations.demo.DemoOrders;
 import dev.trimaran.testsupport.Await;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -4,15 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.cli.output.Console;
+import dev.trimaran.client.config.Service;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.operations.importer.model.Cutover;
 import dev.trimaran.operations.importer.model.ImportReport;
 import dev.trimaran.operations.importer.model.PostgresSource;
 import dev.trimaran.operations.importer.model.Source;
 import dev.trimaran.operations.model.ProgressListener;
 import dev.trimaran.operations.text.Json;
-import dev.trimaran.cli.output.Console;
-import dev.trimaran.client.config.Service;
-import dev.trimaran.client.failure.TrimaranException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;

@@ -1,14 +1,14 @@
 package dev.trimaran.operations.backup;
 
-import dev.trimaran.operations.format.BackupManifest;
-import dev.trimaran.operations.format.ClusterBackup;
-import dev.trimaran.operations.model.ProgressListener;
-import dev.trimaran.operations.model.ProgressListener.Unit;
 import dev.trimaran.client.config.ClusterConfig;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.operations.format.BackupManifest;
+import dev.trimaran.operations.format.ClusterBackup;
+import dev.trimaran.operations.model.ProgressListener;
+import dev.trimaran.operations.model.ProgressListener.Unit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,13 +3,13 @@ package dev.trimaran.operations.backup;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.client.cache.RedisError;
+import dev.trimaran.client.config.ServiceConfig;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.operations.connection.cache.CacheConnection;
 import dev.trimaran.operations.connection.cache.InfoFields;
 import dev.trimaran.operations.connection.cache.RedisReply;
 import dev.trimaran.operations.format.CacheShape;
-import dev.trimaran.client.cache.RedisError;
-import dev.trimaran.client.config.ServiceConfig;
-import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

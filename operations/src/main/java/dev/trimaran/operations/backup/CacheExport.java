@@ -2,17 +2,17 @@ package dev.trimaran.operations.backup;
 
 import static dev.trimaran.operations.model.ProgressListener.UNKNOWN;
 
-import dev.trimaran.operations.connection.cache.CacheConnection;
-import dev.trimaran.operations.connection.cache.InfoFields;
-import dev.trimaran.operations.model.ProgressListener;
-import dev.trimaran.operations.model.ProgressListener.Unit;
-import dev.trimaran.operations.text.ByteSize;
 import dev.trimaran.base.file.DurableFiles;
 import dev.trimaran.cache.core.store.rdb.RdbVersion;
 import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.OutcomeUnknown;
+import dev.trimaran.operations.connection.cache.CacheConnection;
+import dev.trimaran.operations.connection.cache.InfoFields;
+import dev.trimaran.operations.model.ProgressListener;
+import dev.trimaran.operations.model.ProgressListener.Unit;
+import dev.trimaran.operations.text.ByteSize;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileAlreadyExistsException;

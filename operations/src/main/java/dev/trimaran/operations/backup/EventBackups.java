@@ -1,10 +1,5 @@
 package dev.trimaran.operations.backup;
 
-import dev.trimaran.operations.connection.events.EventClient;
-import dev.trimaran.operations.connection.events.EventConnection;
-import dev.trimaran.operations.format.ClusterBackup;
-import dev.trimaran.operations.model.ProgressListener;
-import dev.trimaran.operations.model.ProgressListener.Unit;
 import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
@@ -13,6 +8,11 @@ import dev.trimaran.events.client.archive.BackupTransfer;
 import dev.trimaran.events.client.archive.BackupWriter;
 import dev.trimaran.events.client.subjects.ImportResp;
 import dev.trimaran.events.client.subjects.SubjectKey;
+import dev.trimaran.operations.connection.events.EventClient;
+import dev.trimaran.operations.connection.events.EventConnection;
+import dev.trimaran.operations.format.ClusterBackup;
+import dev.trimaran.operations.model.ProgressListener;
+import dev.trimaran.operations.model.ProgressListener.Unit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.trimaran.operations.backup;
 
-import dev.trimaran.operations.format.KeyExport;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.client.subjects.SubjectKey;
+import dev.trimaran.operations.format.KeyExport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

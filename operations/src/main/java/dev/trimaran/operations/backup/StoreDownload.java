@@ -1,14 +1,14 @@
 package dev.trimaran.operations.backup;
 
 import com.google.protobuf.ByteString;
+import dev.trimaran.base.codec.Digests;
+import dev.trimaran.base.file.DurableFiles;
+import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.operations.connection.kv.KeyWitness;
 import dev.trimaran.operations.connection.kv.KvConnection;
 import dev.trimaran.operations.format.BackupManifest;
 import dev.trimaran.operations.model.ProgressListener;
 import dev.trimaran.operations.model.ProgressListener.Unit;
-import dev.trimaran.base.codec.Digests;
-import dev.trimaran.base.file.DurableFiles;
-import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.raft.client.KvException;
 import dev.trimaran.raft.client.etcd.KVGrpc;
 import dev.trimaran.raft.client.etcd.MaintenanceGrpc;

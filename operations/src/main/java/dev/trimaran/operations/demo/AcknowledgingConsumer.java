@@ -2,8 +2,6 @@ package dev.trimaran.operations.demo;
 
 import static dev.trimaran.operations.connection.events.EventClient.identifier;
 
-import dev.trimaran.operations.connection.events.EventClient;
-import dev.trimaran.operations.connection.events.GroupSettings;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.events.client.persistent.CreateReq;
 import dev.trimaran.events.client.persistent.PersistentSubscriptionsGrpc;
@@ -11,6 +9,8 @@ import dev.trimaran.events.client.persistent.PersistentSubscriptionsGrpc.Persist
 import dev.trimaran.events.client.persistent.ReadReq;
 import dev.trimaran.events.client.persistent.ReadResp;
 import dev.trimaran.events.client.shared.Empty;
+import dev.trimaran.operations.connection.events.EventClient;
+import dev.trimaran.operations.connection.events.GroupSettings;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusException;

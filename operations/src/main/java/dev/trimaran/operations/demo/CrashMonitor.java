@@ -1,9 +1,9 @@
 package dev.trimaran.operations.demo;
 
+import dev.trimaran.client.retry.Retry;
 import dev.trimaran.operations.local.layout.ClusterDirectory;
 import dev.trimaran.operations.local.layout.Layout.Member;
 import dev.trimaran.operations.local.process.StoreLeader;
-import dev.trimaran.client.retry.Retry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -3,8 +3,8 @@ package dev.trimaran.operations.demo;
 import static dev.trimaran.operations.demo.Purchase.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimaran.operations.connection.cache.CacheConnection;
 import dev.trimaran.client.config.Credentials;
+import dev.trimaran.operations.connection.cache.CacheConnection;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;

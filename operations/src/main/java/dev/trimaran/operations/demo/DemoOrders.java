@@ -3,7 +3,6 @@ package dev.trimaran.operations.demo;
 import static dev.trimaran.operations.demo.Purchase.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimaran.operations.text.Json;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.AppendResult;
 import dev.trimaran.events.toolkit.log.ContentType;
@@ -13,6 +12,7 @@ import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.log.Read;
+import dev.trimaran.operations.text.Json;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package dev.trimaran.operations.demo;
 
-import dev.trimaran.operations.local.layout.ClusterDirectory;
 import dev.trimaran.client.Trimaran;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.transport.ClientConfigs;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.remote.RemoteEventLog;
+import dev.trimaran.operations.local.layout.ClusterDirectory;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvClientConfig;
 import java.time.Duration;

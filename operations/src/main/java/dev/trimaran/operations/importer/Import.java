@@ -1,5 +1,7 @@
 package dev.trimaran.operations.importer;
 
+import dev.trimaran.client.config.Service;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.operations.importer.etcd.EtcdImporter;
 import dev.trimaran.operations.importer.events.EventImporter;
 import dev.trimaran.operations.importer.events.PostgresImporter;
@@ -11,8 +13,6 @@ import dev.trimaran.operations.importer.model.Source;
 import dev.trimaran.operations.importer.model.Target;
 import dev.trimaran.operations.importer.redis.RedisImporter;
 import dev.trimaran.operations.model.ProgressListener;
-import dev.trimaran.client.config.Service;
-import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 
 /**

@@ -9,8 +9,9 @@
  * report.requireNoDifferences();
  * }</pre>
  *
- * <p>{@link dev.trimaran.operations.importer.Import} chooses one of three importers. Read {@code job}
- * first, because it describes the steps that they share, and the guards that protect the target.
+ * <p>{@link dev.trimaran.operations.importer.Import} chooses one of three importers. Read {@code
+ * job} first, because it describes the steps that they share, and the guards that protect the
+ * target.
  *
  * <pre>
  *   redis    Redis or Valkey, into the cache

@@ -1,5 +1,6 @@
 package dev.trimaran.operations.local;
 
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.operations.format.CacheShape;
 import dev.trimaran.operations.local.directory.SavedFlags;
 import dev.trimaran.operations.local.directory.ServerFlags;
@@ -14,7 +15,6 @@ import dev.trimaran.operations.local.process.Spawner;
 import dev.trimaran.operations.local.security.LocalSecurity;
 import dev.trimaran.operations.local.security.LoginSetup;
 import dev.trimaran.operations.model.ProgressListener;
-import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package dev.trimaran.operations.local;
 
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.operations.local.directory.SavedFlags;
 import dev.trimaran.operations.local.directory.ServerFlags;
 import dev.trimaran.operations.local.layout.Layout.Member;
-import dev.trimaran.client.failure.TrimaranException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

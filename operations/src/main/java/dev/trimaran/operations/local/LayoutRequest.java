@@ -1,7 +1,7 @@
 package dev.trimaran.operations.local;
 
-import dev.trimaran.operations.local.layout.Layout;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.operations.local.layout.Layout;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

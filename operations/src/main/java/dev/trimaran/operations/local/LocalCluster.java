@@ -1,13 +1,13 @@
 package dev.trimaran.operations.local;
 
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.retry.Retry;
 import dev.trimaran.operations.local.directory.WritableDirectory;
 import dev.trimaran.operations.local.fault.ProcessFaults;
 import dev.trimaran.operations.local.layout.Layout;
 import dev.trimaran.operations.local.layout.Layout.Member;
 import dev.trimaran.operations.local.layout.NodeProcess;
 import dev.trimaran.operations.model.ProgressListener;
-import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.retry.Retry;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.channels.FileChannel;

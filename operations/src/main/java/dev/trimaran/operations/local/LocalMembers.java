@@ -1,5 +1,6 @@
 package dev.trimaran.operations.local;
 
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.operations.connection.member.Listings;
 import dev.trimaran.operations.connection.member.MemberClient;
 import dev.trimaran.operations.local.directory.SavedFlags;
@@ -11,7 +12,6 @@ import dev.trimaran.operations.local.layout.Layout.Member;
 import dev.trimaran.operations.local.process.PortCheck;
 import dev.trimaran.operations.local.process.Readiness;
 import dev.trimaran.operations.local.process.Spawner;
-import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.raft.client.members.AddMemberRequest;
 import dev.trimaran.raft.client.members.ClusterMember;
 import dev.trimaran.raft.client.members.MemberChange;

@@ -1,5 +1,6 @@
 package dev.trimaran.operations.local;
 
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.operations.local.directory.SavedFlags;
 import dev.trimaran.operations.local.directory.ServerFlags;
 import dev.trimaran.operations.local.directory.WritableDirectory;
@@ -9,7 +10,6 @@ import dev.trimaran.operations.local.process.PortCheck;
 import dev.trimaran.operations.local.process.Readiness;
 import dev.trimaran.operations.local.process.Spawner;
 import dev.trimaran.operations.local.security.LocalSecurity;
-import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;

@@ -1,8 +1,8 @@
 package dev.trimaran.operations.local;
 
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.operations.local.layout.Layout;
 import dev.trimaran.operations.local.process.PortCheck;
-import dev.trimaran.client.failure.TrimaranException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

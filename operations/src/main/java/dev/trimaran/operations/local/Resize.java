@@ -1,5 +1,11 @@
 package dev.trimaran.operations.local;
 
+import dev.trimaran.client.config.Credentials;
+import dev.trimaran.client.config.Service;
+import dev.trimaran.client.config.ServiceConfig;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.failure.TrimaranException.Denied;
+import dev.trimaran.client.local.LocalCredentials;
 import dev.trimaran.operations.connection.cache.CacheConnection;
 import dev.trimaran.operations.connection.member.Listings;
 import dev.trimaran.operations.connection.member.MemberClient;
@@ -11,12 +17,6 @@ import dev.trimaran.operations.local.layout.NodeProcess;
 import dev.trimaran.operations.member.ChangeMonitor;
 import dev.trimaran.operations.member.WaitLimit;
 import dev.trimaran.operations.model.ProgressListener;
-import dev.trimaran.client.config.Credentials;
-import dev.trimaran.client.config.Service;
-import dev.trimaran.client.config.ServiceConfig;
-import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.failure.TrimaranException.Denied;
-import dev.trimaran.client.local.LocalCredentials;
 import dev.trimaran.raft.client.members.AddMemberRequest;
 import dev.trimaran.raft.client.members.ClusterMember;
 import dev.trimaran.raft.client.members.MemberChange;

@@ -1,8 +1,8 @@
 package dev.trimaran.operations.local;
 
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.operations.local.directory.ServerFlags;
 import dev.trimaran.operations.local.layout.Layout;
-import dev.trimaran.client.failure.TrimaranException;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,9 +1,9 @@
 package dev.trimaran.operations.local;
 
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.operations.local.directory.WritableDirectory;
 import dev.trimaran.operations.local.layout.Layout;
 import dev.trimaran.operations.local.security.LocalSecurity;
-import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;

@@ -8,9 +8,9 @@
  * }</pre>
  *
  * <p>There is no supervisor process, and the nodes keep running after the caller exits. All state
- * is in the {@linkplain dev.trimaran.operations.local.layout.ClusterDirectory cluster directory}. The
- * system property {@code trimaran.launcher} must be the path of the {@code trimaran} script, which
- * starts the nodes.
+ * is in the {@linkplain dev.trimaran.operations.local.layout.ClusterDirectory cluster directory}.
+ * The system property {@code trimaran.launcher} must be the path of the {@code trimaran} script,
+ * which starts the nodes.
  */
 @NullMarked
 package dev.trimaran.operations.local;

@@ -1,10 +1,10 @@
 package dev.trimaran.operations.member;
 
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.retry.Retry;
 import dev.trimaran.operations.connection.member.Listings;
 import dev.trimaran.operations.connection.member.MemberClient;
 import dev.trimaran.operations.model.ProgressListener;
-import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.retry.Retry;
 import dev.trimaran.raft.client.members.ClusterMember;
 import dev.trimaran.raft.client.members.MemberListing;
 import dev.trimaran.raft.client.members.MemberState;

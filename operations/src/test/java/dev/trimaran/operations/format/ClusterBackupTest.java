@@ -3,12 +3,12 @@ package dev.trimaran.operations.format;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.operations.format.BackupManifest.Contents;
-import dev.trimaran.operations.format.BackupManifest.Store;
 import dev.trimaran.events.client.archive.ArchivedEntry;
 import dev.trimaran.events.client.archive.Backup;
 import dev.trimaran.events.client.archive.BackupWriter;
 import dev.trimaran.events.client.archive.BadBackupException;
+import dev.trimaran.operations.format.BackupManifest.Contents;
+import dev.trimaran.operations.format.BackupManifest.Store;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

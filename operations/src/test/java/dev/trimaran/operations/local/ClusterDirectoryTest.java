@@ -3,11 +3,11 @@ package dev.trimaran.operations.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.operations.local.directory.WritableDirectory;
-import dev.trimaran.operations.local.layout.ClusterDirectory;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.local.LocalCredentials;
+import dev.trimaran.operations.local.directory.WritableDirectory;
+import dev.trimaran.operations.local.layout.ClusterDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,12 +3,12 @@ package dev.trimaran.operations.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimaran.client.config.Service;
 import dev.trimaran.operations.local.directory.WritableDirectory;
 import dev.trimaran.operations.local.layout.ClusterDirectory;
 import dev.trimaran.operations.local.layout.Layout;
 import dev.trimaran.operations.local.layout.Layout.Member;
 import dev.trimaran.operations.local.process.PortCheck;
-import dev.trimaran.client.config.Service;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

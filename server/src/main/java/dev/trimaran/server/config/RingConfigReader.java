@@ -1,6 +1,5 @@
 package dev.trimaran.server.config;
 
-import dev.trimaran.operations.format.CacheShape;
 import dev.trimaran.base.hosting.Hosting;
 import dev.trimaran.cache.cluster.NodeSettings;
 import dev.trimaran.cache.cluster.table.ClusterShape;
@@ -8,6 +7,7 @@ import dev.trimaran.cache.cluster.table.NodeFacts;
 import dev.trimaran.cache.cluster.table.RingRules;
 import dev.trimaran.cache.core.model.Slots;
 import dev.trimaran.cache.core.protocol.session.Consistency;
+import dev.trimaran.operations.format.CacheShape;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

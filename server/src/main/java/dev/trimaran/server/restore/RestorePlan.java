@@ -1,12 +1,12 @@
 package dev.trimaran.server.restore;
 
-import dev.trimaran.operations.format.CacheShape;
-import dev.trimaran.operations.format.ClusterBackup;
-import dev.trimaran.operations.format.KeyExport;
 import dev.trimaran.events.client.archive.Backup;
 import dev.trimaran.events.client.subjects.SubjectKey;
 import dev.trimaran.events.node.vault.KeyRestore;
 import dev.trimaran.events.node.vault.MasterKeys;
+import dev.trimaran.operations.format.CacheShape;
+import dev.trimaran.operations.format.ClusterBackup;
+import dev.trimaran.operations.format.KeyExport;
 import dev.trimaran.raft.kv.auth.AuthState;
 import dev.trimaran.raft.kv.backup.EtcdSnapshotReader;
 import dev.trimaran.raft.kv.backup.LoadedSnapshot;

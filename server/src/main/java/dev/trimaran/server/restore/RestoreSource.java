@@ -3,13 +3,13 @@ package dev.trimaran.server.restore;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.primitives.Bytes;
-import dev.trimaran.operations.format.ClusterBackup;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.events.client.archive.ArchivedEntry;
 import dev.trimaran.events.client.archive.Backup;
 import dev.trimaran.events.client.archive.BackupReader;
 import dev.trimaran.events.node.EventNodeConfig;
 import dev.trimaran.io.disk.FileDisk;
+import dev.trimaran.operations.format.ClusterBackup;
 import dev.trimaran.raft.core.model.Entry;
 import dev.trimaran.raft.core.model.EntryKind;
 import dev.trimaran.raft.node.EntrySource;

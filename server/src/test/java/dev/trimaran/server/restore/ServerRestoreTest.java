@@ -6,14 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.operations.format.BackupManifest;
-import dev.trimaran.operations.format.CacheShape;
-import dev.trimaran.operations.format.ClusterBackupWriter;
-import dev.trimaran.operations.format.KeyExport;
 import dev.trimaran.events.client.archive.ArchivedEntry;
 import dev.trimaran.events.client.archive.Backup;
 import dev.trimaran.events.client.archive.BackupWriter;
 import dev.trimaran.events.client.subjects.SubjectKey;
+import dev.trimaran.operations.format.BackupManifest;
+import dev.trimaran.operations.format.CacheShape;
+import dev.trimaran.operations.format.ClusterBackupWriter;
+import dev.trimaran.operations.format.KeyExport;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.etcd.PutRequest;
 import dev.trimaran.raft.kv.backup.EtcdSnapshotWriter;

@@ -1,12 +1,12 @@
 package dev.trimaran.cache.node;
 
-import dev.trimaran.base.reflect.NettyVersion;
 import dev.trimaran.base.memory.MemoryAccount;
 import dev.trimaran.base.memory.MemoryPool;
 import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.base.port.Clock;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.Randomness;
+import dev.trimaran.base.reflect.NettyVersion;
 import dev.trimaran.base.tls.ClientAuth;
 import dev.trimaran.base.tls.ListenerTls;
 import dev.trimaran.base.tls.Tls;

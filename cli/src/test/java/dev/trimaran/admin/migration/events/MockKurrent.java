@@ -1,7 +1,6 @@
 package dev.trimaran.operations.importer.events;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.operations.connection.events.EventClient;
 import dev.trimaran.events.client.persistent.ListReq;
 import dev.trimaran.events.client.persistent.ListResp;
 import dev.trimaran.events.client.persistent.PersistentSubscriptionsGrpc;
@@ -11,6 +10,7 @@ import dev.trimaran.events.client.streams.ReadResp;
 import dev.trimaran.events.client.streams.ReadResp.ReadEvent.RecordedEvent;
 import dev.trimaran.events.client.streams.StreamsGrpc;
 import dev.trimaran.io.loopback.FreePorts;
+import dev.trimaran.operations.connection.events.EventClient;
 import io.grpc.Metadata;
 import io.grpc.Server;
 import io.grpc.ServerCall;

@@ -2,11 +2,11 @@ package dev.trimaran.operations.importer.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.operations.local.layout.ClusterDirectory;
-import dev.trimaran.operations.importer.redis.OriginalServer.Release;
 import dev.trimaran.cli.ProcessCluster;
 import dev.trimaran.cli.RunningCommand;
 import dev.trimaran.client.config.Service;
+import dev.trimaran.operations.importer.redis.OriginalServer.Release;
+import dev.trimaran.operations.local.layout.ClusterDirectory;
 import dev.trimaran.testsupport.Soak;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,10 +2,10 @@ package dev.trimaran.operations.importer.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.operations.importer.redis.OriginalServer.Release;
 import dev.trimaran.cli.Invocation;
 import dev.trimaran.cli.RunningCommand;
 import dev.trimaran.io.loopback.FreePorts;
+import dev.trimaran.operations.importer.redis.OriginalServer.Release;
 import dev.trimaran.pki.CertificateAuthority;
 import dev.trimaran.pki.CertificateRequest;
 import dev.trimaran.testsupport.Await;

@@ -2,11 +2,11 @@ package dev.trimaran.operations.importer.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.operations.importer.model.Source;
 import dev.trimaran.cli.RunningCommand;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.config.ServiceConfig;
+import dev.trimaran.operations.importer.model.Source;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.trimaran.operations.importer.etcd;
 
-import dev.trimaran.operations.importer.job.ImportJob;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.kv.EtcdError;
+import dev.trimaran.operations.importer.job.ImportJob;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvException;
 import dev.trimaran.raft.client.Watch;

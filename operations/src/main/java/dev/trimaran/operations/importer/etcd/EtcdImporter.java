@@ -1,9 +1,9 @@
 package dev.trimaran.operations.importer.etcd;
 
+import dev.trimaran.client.config.Credentials;
 import dev.trimaran.operations.importer.job.ImportJob;
 import dev.trimaran.operations.importer.job.ImportState;
 import dev.trimaran.operations.importer.model.ImportReport;
-import dev.trimaran.client.config.Credentials;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.etcd.ResponseHeader;
 

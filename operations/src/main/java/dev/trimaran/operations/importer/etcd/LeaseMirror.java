@@ -1,7 +1,7 @@
 package dev.trimaran.operations.importer.etcd;
 
-import dev.trimaran.operations.importer.model.ImportReport;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.operations.importer.model.ImportReport;
 import dev.trimaran.raft.client.KvClient;
 import java.time.Duration;
 import java.util.HashSet;

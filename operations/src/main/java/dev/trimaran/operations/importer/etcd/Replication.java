@@ -1,10 +1,10 @@
 package dev.trimaran.operations.importer.etcd;
 
 import com.google.protobuf.ByteString;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.operations.importer.job.ImportJob;
 import dev.trimaran.operations.importer.model.ImportReport;
 import dev.trimaran.operations.model.ProgressListener.Unit;
-import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.raft.client.mvcc.Event;
 import dev.trimaran.raft.client.mvcc.KeyValue;
 import java.time.Duration;

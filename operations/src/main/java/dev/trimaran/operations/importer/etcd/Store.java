@@ -1,12 +1,12 @@
 package dev.trimaran.operations.importer.etcd;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.operations.connection.kv.KvConnection;
-import dev.trimaran.operations.importer.job.ImportJob;
 import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.kv.EtcdError;
 import dev.trimaran.client.transport.ClientConfigs;
+import dev.trimaran.operations.connection.kv.KvConnection;
+import dev.trimaran.operations.importer.job.ImportJob;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.KvException;

@@ -1,9 +1,9 @@
 package dev.trimaran.operations.importer.etcd;
 
 import com.google.protobuf.ByteString;
+import dev.trimaran.client.kv.EtcdError;
 import dev.trimaran.operations.importer.job.ImportJob;
 import dev.trimaran.operations.importer.model.ImportReport;
-import dev.trimaran.client.kv.EtcdError;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvException;
 import dev.trimaran.raft.client.etcd.DeleteRangeRequest;

@@ -1,10 +1,10 @@
 package dev.trimaran.operations.importer.events;
 
-import dev.trimaran.operations.importer.job.SourceGuard;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.client.log.AppendEventsResponse;
 import dev.trimaran.events.client.log.EventLogGrpc;
 import dev.trimaran.events.client.log.ImportEventsRequest;
+import dev.trimaran.operations.importer.job.SourceGuard;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.ArrayList;

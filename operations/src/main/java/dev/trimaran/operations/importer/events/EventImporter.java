@@ -1,10 +1,10 @@
 package dev.trimaran.operations.importer.events;
 
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.operations.importer.job.ImportJob;
 import dev.trimaran.operations.importer.job.SourceGuard;
 import dev.trimaran.operations.importer.model.ImportReport;
 import dev.trimaran.operations.model.ProgressListener.Unit;
-import dev.trimaran.client.failure.TrimaranException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

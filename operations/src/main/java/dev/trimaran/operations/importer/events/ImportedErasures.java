@@ -1,11 +1,11 @@
 package dev.trimaran.operations.importer.events;
 
-import dev.trimaran.operations.connection.events.EventClient;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.client.failover.CallFailure;
 import dev.trimaran.events.client.log.RecordedEvent;
 import dev.trimaran.events.client.streams.DeleteReq;
 import dev.trimaran.events.toolkit.limits.StreamMetadata;
+import dev.trimaran.operations.connection.events.EventClient;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;

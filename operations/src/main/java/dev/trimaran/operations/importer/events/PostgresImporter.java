@@ -1,12 +1,12 @@
 package dev.trimaran.operations.importer.events;
 
+import dev.trimaran.client.config.Credentials;
+import dev.trimaran.events.client.log.RecordedEvent;
+import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
 import dev.trimaran.operations.importer.job.ImportJob;
 import dev.trimaran.operations.importer.model.ImportReport;
 import dev.trimaran.operations.importer.model.PostgresSource;
 import dev.trimaran.operations.model.ProgressListener.Unit;
-import dev.trimaran.client.config.Credentials;
-import dev.trimaran.events.client.log.RecordedEvent;
-import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.trimaran.operations.importer.events;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.operations.importer.job.ImportJob;
-import dev.trimaran.operations.importer.model.PostgresSource;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.client.log.ContentType;
 import dev.trimaran.events.client.log.ProposedEvent;
 import dev.trimaran.events.client.log.RecordedEvent;
 import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
+import dev.trimaran.operations.importer.job.ImportJob;
+import dev.trimaran.operations.importer.model.PostgresSource;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

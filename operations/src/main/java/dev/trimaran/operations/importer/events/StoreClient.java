@@ -2,9 +2,6 @@ package dev.trimaran.operations.importer.events;
 
 import static dev.trimaran.operations.connection.events.EventClient.identifier;
 
-import dev.trimaran.operations.connection.events.EventConnection;
-import dev.trimaran.operations.importer.job.ImportJob;
-import dev.trimaran.operations.importer.model.Source;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.events.client.failover.CallFailure;
 import dev.trimaran.events.client.failover.CallOutcome;
@@ -17,6 +14,9 @@ import dev.trimaran.events.client.shared.Empty;
 import dev.trimaran.events.client.streams.ReadReq;
 import dev.trimaran.events.client.streams.ReadResp;
 import dev.trimaran.events.client.streams.StreamsGrpc;
+import dev.trimaran.operations.connection.events.EventConnection;
+import dev.trimaran.operations.importer.job.ImportJob;
+import dev.trimaran.operations.importer.model.Source;
 import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;

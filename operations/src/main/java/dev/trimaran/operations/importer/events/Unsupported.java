@@ -1,8 +1,8 @@
 package dev.trimaran.operations.importer.events;
 
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.operations.importer.job.ImportJob;
 import dev.trimaran.operations.importer.model.ImportReport;
-import dev.trimaran.client.failure.TrimaranException;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeSet;

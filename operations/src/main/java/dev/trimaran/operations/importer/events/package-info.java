@@ -2,8 +2,8 @@
  * Imports a KurrentDB database, or another Trimaran event store, through KurrentDB's gRPC protocol.
  *
  * <p>The importer reads the source's {@code $all} and writes small atomic batches. Each batch ends
- * with a {@link dev.trimaran.operations.importer.events.ProgressMarker} that holds the source positions
- * of its events:
+ * with a {@link dev.trimaran.operations.importer.events.ProgressMarker} that holds the source
+ * positions of its events:
  *
  * <pre>
  * source   a-0   $stats   b-7   a-1           b-8   ...

@@ -1,14 +1,14 @@
 package dev.trimaran.operations.importer.job;
 
+import dev.trimaran.client.failure.Failures;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.retry.Retry;
 import dev.trimaran.operations.importer.model.Cutover;
 import dev.trimaran.operations.importer.model.ImportOptions;
 import dev.trimaran.operations.importer.model.ImportReport;
 import dev.trimaran.operations.importer.model.Source;
 import dev.trimaran.operations.importer.model.Target;
 import dev.trimaran.operations.model.ProgressListener;
-import dev.trimaran.client.failure.Failures;
-import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.retry.Retry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

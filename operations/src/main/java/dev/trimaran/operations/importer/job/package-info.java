@@ -11,9 +11,10 @@
  * unless the importer finds that the target was recreated or has another writer. Afterwards the
  * data belongs to the applications, and the same command is rejected.
  *
- * <p>Two guards protect the target. The {@link dev.trimaran.operations.importer.job.SourceGuard} stops
- * an import whose source may have lost data, and {@link dev.trimaran.operations.importer.job.OwnedData}
- * limits replacements and deletions to what the import itself has written.
+ * <p>Two guards protect the target. The {@link dev.trimaran.operations.importer.job.SourceGuard}
+ * stops an import whose source may have lost data, and {@link
+ * dev.trimaran.operations.importer.job.OwnedData} limits replacements and deletions to what the
+ * import itself has written.
  */
 @NullMarked
 package dev.trimaran.operations.importer.job;

@@ -1,8 +1,8 @@
 package dev.trimaran.operations.importer.redis;
 
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.operations.connection.cache.InfoFields;
 import dev.trimaran.operations.importer.job.ImportJob;
-import dev.trimaran.client.failure.TrimaranException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.trimaran.operations.importer.redis;
 
-import dev.trimaran.operations.importer.model.ImportReport;
 import dev.trimaran.cache.core.commands.dump.Payloads;
+import dev.trimaran.operations.importer.model.ImportReport;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,10 @@
 package dev.trimaran.operations.importer.redis;
 
-import dev.trimaran.operations.importer.job.ImportJob;
-import dev.trimaran.operations.importer.model.ImportReport;
 import dev.trimaran.cache.core.commands.dump.Payloads;
 import dev.trimaran.cache.core.store.rdb.BadPayloadException;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.operations.importer.job.ImportJob;
+import dev.trimaran.operations.importer.model.ImportReport;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,9 +1,9 @@
 package dev.trimaran.operations.importer.redis;
 
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.operations.connection.cache.CacheConnection;
 import dev.trimaran.operations.importer.job.ImportState;
 import dev.trimaran.operations.importer.model.Target;
-import dev.trimaran.client.failure.TrimaranException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.trimaran.operations.importer.redis;
 
+import dev.trimaran.client.failure.TrimaranException.Unreachable;
 import dev.trimaran.operations.importer.job.ImportState;
 import dev.trimaran.operations.importer.job.SourceHistory;
-import dev.trimaran.client.failure.TrimaranException.Unreachable;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;

@@ -1,12 +1,12 @@
 package dev.trimaran.operations.importer.redis;
 
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.operations.connection.cache.CacheConnection;
 import dev.trimaran.operations.importer.job.ImportJob;
 import dev.trimaran.operations.importer.job.ImportState;
 import dev.trimaran.operations.importer.job.OwnedData;
 import dev.trimaran.operations.importer.job.SourceGuard;
 import dev.trimaran.operations.importer.model.ImportReport;
-import dev.trimaran.client.failure.TrimaranException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

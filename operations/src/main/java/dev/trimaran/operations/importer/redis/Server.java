@@ -2,11 +2,11 @@ package dev.trimaran.operations.importer.redis;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimaran.operations.connection.cache.InfoFields;
 import dev.trimaran.client.cache.RedisError;
 import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Unreachable;
+import dev.trimaran.operations.connection.cache.InfoFields;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package dev.trimaran.operations.importer.redis;
 
-import dev.trimaran.operations.connection.cache.CacheConnection;
-import dev.trimaran.operations.connection.cache.InfoFields;
-import dev.trimaran.operations.importer.model.Source;
 import dev.trimaran.client.config.ServiceConfig;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.failure.TrimaranException.Unreachable;
+import dev.trimaran.operations.connection.cache.CacheConnection;
+import dev.trimaran.operations.connection.cache.InfoFields;
+import dev.trimaran.operations.importer.model.Source;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;

@@ -1,6 +1,5 @@
 package dev.trimaran.operations.importer.redis;
 
-import dev.trimaran.operations.connection.cache.InfoFields;
 import dev.trimaran.cache.core.commands.dump.Payloads;
 import dev.trimaran.cache.core.commands.spec.RequestBuilder;
 import dev.trimaran.cache.core.commands.stream.StreamPayload;
@@ -10,6 +9,7 @@ import dev.trimaran.cache.core.store.packed.View;
 import dev.trimaran.cache.core.store.rdb.RdbInput;
 import dev.trimaran.cache.core.store.rdb.RdbType;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.operations.connection.cache.InfoFields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package dev.trimaran.operations.local.directory;
 
-import dev.trimaran.operations.local.layout.Layout.Member;
 import dev.trimaran.base.file.DurableFiles;
 import dev.trimaran.base.file.TextInput;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.operations.local.layout.Layout.Member;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,14 +2,14 @@ package dev.trimaran.operations.local.directory;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimaran.operations.local.layout.ClusterDirectory;
-import dev.trimaran.operations.local.layout.Layout;
-import dev.trimaran.operations.local.layout.Layout.Member;
-import dev.trimaran.operations.local.layout.NodeProcess;
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.file.DurableFiles;
 import dev.trimaran.base.file.FileTrees;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.operations.local.layout.ClusterDirectory;
+import dev.trimaran.operations.local.layout.Layout;
+import dev.trimaran.operations.local.layout.Layout.Member;
+import dev.trimaran.operations.local.layout.NodeProcess;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;

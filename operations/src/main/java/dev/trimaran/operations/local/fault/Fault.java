@@ -1,11 +1,11 @@
 package dev.trimaran.operations.local.fault;
 
+import dev.trimaran.base.port.LinkFault;
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.operations.local.directory.WritableDirectory;
 import dev.trimaran.operations.local.layout.Layout.Member;
 import dev.trimaran.operations.local.layout.NodeProcess;
 import dev.trimaran.operations.local.process.StoreLeader;
-import dev.trimaran.base.port.LinkFault;
-import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.trimaran.operations.local.fault;
 
+import dev.trimaran.client.transport.JsonTrees;
 import dev.trimaran.operations.local.directory.WritableDirectory;
 import dev.trimaran.operations.text.Json;
-import dev.trimaran.client.transport.JsonTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

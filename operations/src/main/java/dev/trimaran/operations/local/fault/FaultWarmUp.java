@@ -1,9 +1,9 @@
 package dev.trimaran.operations.local.fault;
 
-import dev.trimaran.operations.local.directory.WritableDirectory;
-import dev.trimaran.operations.local.layout.Layout.Member;
 import dev.trimaran.base.file.Platform;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.operations.local.directory.WritableDirectory;
+import dev.trimaran.operations.local.layout.Layout.Member;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

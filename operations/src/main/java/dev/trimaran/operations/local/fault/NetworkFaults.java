@@ -1,14 +1,14 @@
 package dev.trimaran.operations.local.fault;
 
-import dev.trimaran.operations.local.directory.WritableDirectory;
-import dev.trimaran.operations.local.layout.Layout.Member;
-import dev.trimaran.operations.local.layout.NodeProcess;
-import dev.trimaran.operations.local.process.Spawner;
 import dev.trimaran.base.port.LinkFault;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.local.LocalCredentials.Password;
 import dev.trimaran.client.transport.HttpConnection;
+import dev.trimaran.operations.local.directory.WritableDirectory;
+import dev.trimaran.operations.local.layout.Layout.Member;
+import dev.trimaran.operations.local.layout.NodeProcess;
+import dev.trimaran.operations.local.process.Spawner;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.time.Duration;

@@ -1,14 +1,14 @@
 package dev.trimaran.operations.local.fault;
 
+import dev.trimaran.base.file.Platform;
+import dev.trimaran.base.hosting.Launcher;
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.retry.Retry;
 import dev.trimaran.operations.local.directory.SavedFlags;
 import dev.trimaran.operations.local.directory.WritableDirectory;
 import dev.trimaran.operations.local.layout.Layout.Member;
 import dev.trimaran.operations.local.layout.NodeProcess;
 import dev.trimaran.operations.local.process.Spawner;
-import dev.trimaran.base.file.Platform;
-import dev.trimaran.base.hosting.Launcher;
-import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.retry.Retry;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.time.Duration;

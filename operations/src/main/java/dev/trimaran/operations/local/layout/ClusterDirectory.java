@@ -1,8 +1,8 @@
 package dev.trimaran.operations.local.layout;
 
-import dev.trimaran.operations.local.layout.Layout.Member;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.local.ClusterFiles;
+import dev.trimaran.operations.local.layout.Layout.Member;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;

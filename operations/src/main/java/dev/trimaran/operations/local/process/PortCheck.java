@@ -1,8 +1,8 @@
 package dev.trimaran.operations.local.process;
 
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.operations.local.layout.Layout;
 import dev.trimaran.operations.local.layout.Layout.Member;
-import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;

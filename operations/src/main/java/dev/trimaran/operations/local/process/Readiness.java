@@ -1,11 +1,5 @@
 package dev.trimaran.operations.local.process;
 
-import dev.trimaran.operations.connection.kv.EndpointStatus;
-import dev.trimaran.operations.connection.kv.KvConnection;
-import dev.trimaran.operations.local.directory.WritableDirectory;
-import dev.trimaran.operations.local.layout.Layout;
-import dev.trimaran.operations.local.layout.Layout.Member;
-import dev.trimaran.operations.member.WaitLimit;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.config.ServiceConfig;
@@ -14,6 +8,12 @@ import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.kv.RequestErrors;
 import dev.trimaran.client.transport.HttpConnection;
 import dev.trimaran.client.transport.TransportErrors;
+import dev.trimaran.operations.connection.kv.EndpointStatus;
+import dev.trimaran.operations.connection.kv.KvConnection;
+import dev.trimaran.operations.local.directory.WritableDirectory;
+import dev.trimaran.operations.local.layout.Layout;
+import dev.trimaran.operations.local.layout.Layout.Member;
+import dev.trimaran.operations.member.WaitLimit;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvException;
 import java.io.IOException;

@@ -1,13 +1,13 @@
 package dev.trimaran.operations.local.process;
 
-import dev.trimaran.operations.local.directory.WritableDirectory;
-import dev.trimaran.operations.local.layout.Layout;
-import dev.trimaran.operations.local.layout.Layout.Member;
-import dev.trimaran.operations.local.security.LocalSecurity;
 import dev.trimaran.base.file.DurableFiles;
 import dev.trimaran.base.file.Platform;
 import dev.trimaran.base.hosting.Launcher;
 import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.operations.local.directory.WritableDirectory;
+import dev.trimaran.operations.local.layout.Layout;
+import dev.trimaran.operations.local.layout.Layout.Member;
+import dev.trimaran.operations.local.security.LocalSecurity;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;

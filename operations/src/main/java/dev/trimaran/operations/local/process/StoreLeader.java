@@ -1,12 +1,12 @@
 package dev.trimaran.operations.local.process;
 
-import dev.trimaran.operations.connection.kv.EndpointStatus;
-import dev.trimaran.operations.local.layout.ClusterDirectory;
-import dev.trimaran.operations.local.layout.Layout.Member;
 import dev.trimaran.client.config.Credentials;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.transport.ClientConfigs;
 import dev.trimaran.client.transport.HttpConnection;
+import dev.trimaran.operations.connection.kv.EndpointStatus;
+import dev.trimaran.operations.local.layout.ClusterDirectory;
+import dev.trimaran.operations.local.layout.Layout.Member;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvClientConfig;
 import dev.trimaran.raft.client.KvException;

@@ -1,8 +1,8 @@
 package dev.trimaran.operations.local.restore;
 
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.operations.local.directory.WritableDirectory;
 import dev.trimaran.operations.local.layout.Layout.Member;
-import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,5 +1,7 @@
 package dev.trimaran.operations.local.restore;
 
+import dev.trimaran.client.failure.TrimaranException;
+import dev.trimaran.client.local.LocalCredentials;
 import dev.trimaran.operations.format.CacheShape;
 import dev.trimaran.operations.format.ClusterBackup;
 import dev.trimaran.operations.local.directory.SavedFlags;
@@ -10,8 +12,6 @@ import dev.trimaran.operations.local.process.PortCheck;
 import dev.trimaran.operations.local.process.Spawner;
 import dev.trimaran.operations.local.security.LocalSecurity;
 import dev.trimaran.operations.model.ProgressListener;
-import dev.trimaran.client.failure.TrimaranException;
-import dev.trimaran.client.local.LocalCredentials;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

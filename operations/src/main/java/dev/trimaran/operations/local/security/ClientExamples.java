@@ -3,11 +3,11 @@ package dev.trimaran.operations.local.security;
 import static dev.trimaran.operations.local.layout.ClusterDirectory.shellQuote;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.client.local.LocalCredentials;
+import dev.trimaran.client.local.LocalCredentials.Password;
 import dev.trimaran.operations.local.directory.WritableDirectory;
 import dev.trimaran.operations.local.layout.Layout;
 import dev.trimaran.operations.local.layout.Layout.Member;
-import dev.trimaran.client.local.LocalCredentials;
-import dev.trimaran.client.local.LocalCredentials.Password;
 import java.net.URLEncoder;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,16 +1,16 @@
 package dev.trimaran.operations.local.security;
 
-import dev.trimaran.operations.local.directory.ServerFlags;
-import dev.trimaran.operations.local.directory.WritableDirectory;
-import dev.trimaran.operations.local.layout.ClusterDirectory;
-import dev.trimaran.operations.local.layout.Layout;
-import dev.trimaran.operations.local.layout.Layout.Member;
 import dev.trimaran.base.file.DurableFiles;
 import dev.trimaran.base.tls.CertificateNames;
 import dev.trimaran.client.failure.Failures;
 import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.client.local.LocalCredentials;
 import dev.trimaran.client.local.LocalCredentials.Password;
+import dev.trimaran.operations.local.directory.ServerFlags;
+import dev.trimaran.operations.local.directory.WritableDirectory;
+import dev.trimaran.operations.local.layout.ClusterDirectory;
+import dev.trimaran.operations.local.layout.Layout;
+import dev.trimaran.operations.local.layout.Layout.Member;
 import dev.trimaran.pki.CertificateAuthority;
 import dev.trimaran.pki.CertificateDirectory;
 import dev.trimaran.pki.CertificateDirectory.Entry;

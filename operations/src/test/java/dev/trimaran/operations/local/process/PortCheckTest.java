@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.trimaran.operations.local.layout.Layout;
 import dev.trimaran.io.loopback.FreePorts;
+import dev.trimaran.operations.local.layout.Layout;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;

@@ -3,10 +3,10 @@ package dev.trimaran.operations.local.restore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.trimaran.client.failure.TrimaranException;
 import dev.trimaran.operations.local.directory.WritableDirectory;
 import dev.trimaran.operations.local.layout.Layout;
 import dev.trimaran.operations.local.layout.Layout.Member;
-import dev.trimaran.client.failure.TrimaranException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

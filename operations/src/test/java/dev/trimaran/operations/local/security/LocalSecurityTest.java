@@ -3,13 +3,13 @@ package dev.trimaran.operations.local.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.operations.local.directory.WritableDirectory;
-import dev.trimaran.operations.local.layout.Layout;
 import dev.trimaran.base.file.PemFile;
 import dev.trimaran.base.tls.CertificateNames;
 import dev.trimaran.client.config.Service;
 import dev.trimaran.client.local.LocalCredentials;
 import dev.trimaran.client.local.LocalCredentials.Password;
+import dev.trimaran.operations.local.directory.WritableDirectory;
+import dev.trimaran.operations.local.layout.Layout;
 import dev.trimaran.pki.CertificateDirectory;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.trimaran.base.net;
 
-import dev.trimaran.base.reflect.NettyVersion;
 import dev.trimaran.base.codec.Address;
+import dev.trimaran.base.reflect.NettyVersion;
 import io.grpc.ChannelCredentials;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.NameResolver;

@@ -1,11 +1,11 @@
 package dev.trimaran.io.net;
 
-import dev.trimaran.base.reflect.NettyVersion;
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.Durations;
 import dev.trimaran.base.NodeId;
 import dev.trimaran.base.port.Network;
 import dev.trimaran.base.port.Randomness;
+import dev.trimaran.base.reflect.NettyVersion;
 import dev.trimaran.base.tls.Tls;
 import dev.trimaran.base.tls.TlsMode;
 import dev.trimaran.io.tls.TlsSession;

@@ -1,8 +1,6 @@
 package dev.trimaran.apichaos.uptime;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.operations.connection.events.EventClient;
-import dev.trimaran.operations.connection.events.EventConnection;
 import dev.trimaran.chaos.process.cluster.Port;
 import dev.trimaran.events.client.failover.CallFailure;
 import dev.trimaran.events.client.failover.CallOutcome;
@@ -16,6 +14,8 @@ import dev.trimaran.events.client.streams.AppendReq;
 import dev.trimaran.events.client.streams.DeleteReq;
 import dev.trimaran.events.client.streams.ReadReq;
 import dev.trimaran.events.client.streams.ReadResp;
+import dev.trimaran.operations.connection.events.EventClient;
+import dev.trimaran.operations.connection.events.EventConnection;
 import dev.trimaran.testsupport.Await;
 import io.grpc.Channel;
 import io.grpc.Context;

@@ -1,7 +1,5 @@
 package dev.trimaran.apichaos.uptime;
 
-import dev.trimaran.operations.connection.events.EventClient;
-import dev.trimaran.operations.connection.events.GroupSettings;
 import dev.trimaran.events.client.persistent.CreateReq;
 import dev.trimaran.events.client.persistent.DeleteReq;
 import dev.trimaran.events.client.persistent.PersistentSubscriptionsGrpc;
@@ -10,6 +8,8 @@ import dev.trimaran.events.client.persistent.ReadResp;
 import dev.trimaran.events.client.shared.Empty;
 import dev.trimaran.events.client.shared.StreamIdentifier;
 import dev.trimaran.events.client.shared.UUID;
+import dev.trimaran.operations.connection.events.EventClient;
+import dev.trimaran.operations.connection.events.GroupSettings;
 import dev.trimaran.testsupport.Await;
 import io.grpc.Channel;
 import io.grpc.StatusException;

@@ -1,8 +1,8 @@
 package dev.trimaran.apichaos.uptime;
 
 import com.google.protobuf.ByteString;
-import dev.trimaran.operations.connection.kv.KvConnection;
 import dev.trimaran.chaos.process.cluster.Port;
+import dev.trimaran.operations.connection.kv.KvConnection;
 import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.KvException;
 import dev.trimaran.raft.client.Watch;
