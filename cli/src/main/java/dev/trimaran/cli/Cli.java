@@ -97,7 +97,7 @@ final class Cli {
     }
     CommandLine command =
         configure(command(RootCommand::new, subcommands, Set.copyOf(Arrays.asList(args))));
-    command.setExecutionExceptionHandler((failure, failed, unused) -> {
+    command.setExecutionExceptionHandler((failure, failed, _) -> {
       if (failure instanceof InterruptedException) {
         Thread.currentThread().interrupt();
         return ExitCode.INTERRUPTED.number();
@@ -109,7 +109,7 @@ final class Cli {
       output.error(error);
       return ExitCode.of(error).number();
     });
-    command.setParameterExceptionHandler((failure, unused) -> {
+    command.setParameterExceptionHandler((failure, _) -> {
       output.error(
           failure.getCause() instanceof HomePaths.AmbiguousPathException path
               ? unexpected(path)
@@ -167,7 +167,7 @@ final class Cli {
     command.addFirst(System.getProperty("trimaran.launcher", ""));
     try {
       return new ProcessBuilder(command).inheritIO().start().onExit().join().exitValue();
-    } catch (IOException ignored) {
+    } catch (IOException _) {
       throw launchError;
     }
   }

@@ -65,7 +65,7 @@ public final class Main {
   private static boolean isOutputAFile() {
     try {
       return new FileOutputStream(FileDescriptor.out).getChannel().position() >= 0;
-    } catch (IOException ignored) {
+    } catch (IOException _) {
       return false; // A pipe has no position.
     }
   }

@@ -156,7 +156,7 @@ final class CliPage {
         String owner = ((Member) option.userObject()).getDeclaringClass().getName();
         String title = SHARED.get(owner.substring("dev.trimaran.".length()));
         List<String> rows =
-            title == null ? own : shared.computeIfAbsent(title, unused -> new ArrayList<>());
+            title == null ? own : shared.computeIfAbsent(title, _ -> new ArrayList<>());
         rows.add(row(label(option), option));
       }
     }
@@ -166,7 +166,7 @@ final class CliPage {
     shared.forEach((title, rows) ->
         assertThat(rows)
             .as("the shared options of %s", spec.qualifiedName())
-            .isEqualTo(sharedRows.computeIfAbsent(title, unused -> rows)));
+            .isEqualTo(sharedRows.computeIfAbsent(title, _ -> rows)));
     if (!shared.isEmpty()) {
       paragraph(
           shared.keySet().stream()

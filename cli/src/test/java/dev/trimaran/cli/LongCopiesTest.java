@@ -63,7 +63,7 @@ class LongCopiesTest {
       if (revision == LAST) {
         out.onCompleted();
       } else {
-        var unused = failure.thenAccept(status -> out.onError(status.asException()));
+        var _ = failure.thenAccept(status -> out.onError(status.asException()));
       }
     }
   }

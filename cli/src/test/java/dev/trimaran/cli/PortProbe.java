@@ -49,7 +49,7 @@ record PortProbe(Port port, String address, Path authority) {
       try {
         socket.startHandshake();
         return true;
-      } catch (SSLException | SocketException ignored) {
+      } catch (SSLException | SocketException _) {
         return false;
       }
     }
@@ -86,7 +86,7 @@ record PortProbe(Port port, String address, Path authority) {
       try {
         socket.getOutputStream().write(request.getBytes(ISO_8859_1));
         return new String(socket.getInputStream().readNBytes(MAX_REPLY_BYTES), ISO_8859_1);
-      } catch (SocketException ignored) {
+      } catch (SocketException _) {
         return ""; // The server has reset the connection.
       }
     }

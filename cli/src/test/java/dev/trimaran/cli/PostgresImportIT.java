@@ -322,7 +322,7 @@ class PostgresImportIT {
     final Decider<Integer, Balance, Deposited> account =
         Decider.of(
             new Balance(0),
-            (amount, unused) -> List.of(new Deposited(amount)),
+            (amount, _) -> List.of(new Deposited(amount)),
             (balance, event) -> {
               replayed.add(event.amount());
               return new Balance(balance.amount() + event.amount());
@@ -335,20 +335,17 @@ class PostgresImportIT {
 
     private static ProcessDefinition<Integer, Deposited> rewards() {
       Decider<Reward, Integer, Rewarded> points =
-          Decider.of(
-              0,
-              (reward, unused) -> List.of(new Rewarded(reward.amount())),
-              (state, unused) -> state);
+          Decider.of(0, (reward, _) -> List.of(new Rewarded(reward.amount())), (state, _) -> state);
       Decider<Input<Deposited>, Integer, Action> process =
           Decider.of(
               0,
-              (input, unused) ->
+              (input, _) ->
                   input instanceof Input.Happened<Deposited>(var event)
                       ? List.of(new Action.Send("points", new Reward(event.amount())))
                       : List.of(),
-              (state, unused) -> state);
+              (state, _) -> state);
       return ProcessDefinition.of("rewards", process)
-          .follows(Deposited.class, unused -> "all")
+          .follows(Deposited.class, _ -> "all")
           .lease(Duration.ofSeconds(2))
           .commands(Reward.class, points);
     }
@@ -358,14 +355,14 @@ class PostgresImportIT {
       long position = store.handle("account-1", account, amount).position();
       Projection deposits =
           Projection.named("deposits")
-              .on(Deposited.class, (event, unused) -> projected.add(event.amount()));
+              .on(Deposited.class, (event, _) -> projected.add(event.amount()));
       try (var projection = Projector.of(store.log(), store.events(), readModel).async(deposits);
           var handler =
               store
                   .handler("mail")
-                  .on(Deposited.class, (event, unused) -> mailed.add(event.amount()))
+                  .on(Deposited.class, (event, _) -> mailed.add(event.amount()))
                   .start();
-          var unused = store.worker(rewards()).start()) {
+          var _ = store.worker(rewards()).start()) {
         assertThat(projection.await(position, Await.TIMEOUT)).isTrue();
         assertThat(handler.await(position, Await.TIMEOUT)).isTrue();
         Await.until(

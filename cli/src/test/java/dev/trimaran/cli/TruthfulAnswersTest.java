@@ -86,7 +86,7 @@ class TruthfulAnswersTest {
         }
         socket.getOutputStream().write(reply.getBytes(ISO_8859_1));
       }
-    } catch (IOException ignored) {
+    } catch (IOException _) {
       // The client has disconnected, or the test has finished.
     }
   }
@@ -110,8 +110,7 @@ class TruthfulAnswersTest {
   void suggestsCheckingThePortWhenAnotherServiceResponds() throws IOException {
     String grpc = serve();
     String http =
-        serveText(
-            unused -> "HTTP/1.1 404 Not Found\r\nContent-Length: 14\r\n\r\n{\"error\":\"no\"}");
+        serveText(_ -> "HTTP/1.1 404 Not Found\r\nContent-Length: 14\r\n\r\n{\"error\":\"no\"}");
     for (String line : List.of("kv put k v", "stream read s")) {
       for (String address : List.of(grpc, http)) {
         Invocation.of(line + " --timeout 30s --endpoints " + address)

@@ -77,7 +77,7 @@ final class CheckCommand extends ProjectSubcommand {
             project.sources(), project.output().resolve("classes"), List.of(name))) {
       int exitCode = grade(project, week, steps, Class.forName(name, false, loader));
       return show(project) ? exitCode : 1;
-    } catch (ClassNotFoundException ignored) {
+    } catch (ClassNotFoundException _) {
       throw new LearnException(Project.source(week.exercise()) + " must declare the class " + name);
     }
   }

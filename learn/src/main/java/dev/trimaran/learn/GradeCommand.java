@@ -199,7 +199,7 @@ final class GradeCommand extends Subcommand {
       if (file != null) {
         Files.write(file, new byte[0]);
       }
-    } catch (IOException ignored) {
+    } catch (IOException _) {
       throw new LearnException(
           "cannot write " + file + "\n  next: name a file in an existing, writable directory");
     }

@@ -70,7 +70,7 @@ public final class Main {
   static int run(PrintWriter out, PrintWriter err, String... args) {
     var line = new CommandLine(new Main()).setOut(out).setErr(err).setExpandAtFiles(false);
     line.registerConverter(Path.class, HomePaths::of);
-    line.setExecutionExceptionHandler((failure, unused, unused2) -> {
+    line.setExecutionExceptionHandler((failure, _, _) -> {
       boolean expected =
           failure instanceof LearnException || failure instanceof IllegalArgumentException;
       err.println("trimaran learn: " + (expected ? failure.getMessage() : failure));

@@ -51,7 +51,7 @@ final class WatchCommand extends ProjectSubcommand {
               .sorted()
               .map(file -> file + " " + file.toFile().lastModified() + " " + file.toFile().length())
               .collect(Collectors.joining("\n"));
-    } catch (UncheckedIOException | NoSuchFileException ignored) {
+    } catch (UncheckedIOException | NoSuchFileException _) {
       return ""; // an editor is replacing a file, and the next poll will see it
     }
   }

@@ -87,7 +87,7 @@ public final class GuestServer implements HostedServer {
     }
     ServerTls tls = ServerTls.load(config);
     tls.warnings().forEach(LOG::warn);
-    try (var unused = tls.startReloading()) {
+    try (var _ = tls.startReloading()) {
       ClusterRecovery.beforeStart(
           config, tls, ConfigReader.forcesNewCluster(ResolvedSettings.ofKeys(settings)));
       boolean mayRejoin = !settings.containsKey(STATE);
@@ -151,7 +151,7 @@ public final class GuestServer implements HostedServer {
       }
       onOpen.run();
       CacheServer cache = roles.cache();
-      var unused =
+      var _ =
           (cache == null ? roles.ready() : CompletableFuture.allOf(roles.ready(), cache.ready()))
               .thenRun(onReady);
       CompletableFuture.anyOf(stopped, stopRequested).exceptionally(failure -> failure).join();
@@ -207,7 +207,7 @@ public final class GuestServer implements HostedServer {
 
   /** Loads some hundred classes on a second core, while the Raft host starts. */
   private static void loadMessages() {
-    var unused =
+    var _ =
         List.of(
             MembersGrpc.getServiceDescriptor(),
             KVGrpc.getServiceDescriptor(),

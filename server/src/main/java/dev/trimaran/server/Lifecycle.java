@@ -64,7 +64,7 @@ final class Lifecycle {
       LOG.error("{} cannot start", name, e);
       return false;
     }
-    var unusedStopped =
+    var _ =
         node.anyStopped()
             .whenComplete((result, failure) -> {
               if (node.isRemoved()) {
@@ -78,7 +78,7 @@ final class Lifecycle {
                 Thread.ofPlatform().start(() -> Runtime.getRuntime().halt(1));
               }
             });
-    var unusedPublished = node.ready().thenRun(() -> announce(config, node, dialect, out));
+    var _ = node.ready().thenRun(() -> announce(config, node, dialect, out));
     return true;
   }
 
@@ -147,7 +147,7 @@ final class Lifecycle {
               .ring()
               .map(ring -> ", cluster clients on " + ring.clusterListen())
               .orElse("");
-      var unused =
+      var _ =
           cache
               .ready()
               .thenRun(() ->

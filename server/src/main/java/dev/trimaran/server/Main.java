@@ -185,7 +185,7 @@ public final class Main {
       return false;
     }
     // Open the probe endpoints first, so that /livez responds as early as possible.
-    try (var unused = StartupProbes.open(config, tls)) {
+    try (var _ = StartupProbes.open(config, tls)) {
       // A node may wait a long time to be added to its cluster, and its certificate may be
       // corrected in the meantime.
       tls.startReloading();

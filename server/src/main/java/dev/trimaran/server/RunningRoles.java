@@ -52,7 +52,7 @@ public final class RunningRoles implements AutoCloseable {
   private final ServerTls tls;
   private final LoopDelays delays = new LoopDelays(System::nanoTime);
   private @Nullable Consumer<KvServer> afterStore;
-  private Consumer<RunningRoles> whileCacheLoads = unused -> {};
+  private Consumer<RunningRoles> whileCacheLoads = _ -> {};
 
   private RunningRoles(ServerConfig config, ServerTls tls) {
     this.tls = tls;
@@ -253,7 +253,7 @@ public final class RunningRoles implements AutoCloseable {
     List<CompletableFuture<Void>> causes = new ArrayList<>(stopFutures());
     causes.add(membershipEnded);
     for (CompletableFuture<Void> each : causes) {
-      var unused =
+      var _ =
           each.whenComplete((result, failure) -> {
             if (failure == null) {
               any.complete(null);

@@ -206,7 +206,7 @@ class ClientPortsTlsTest {
   @Test
   void everyPortRejectsUntrustedClientsAndFollowsAReload() throws IOException {
     ServerConfig config = config();
-    try (var unused = StartupProbes.open(config, ServerTls.load(config))) {
+    try (var _ = StartupProbes.open(config, ServerTls.load(config))) {
       assertOnlyTrustedClientsAreServed(EnumSet.range(Port.CLIENT, Port.DASHBOARD));
       try (var node = startReady(config)) {
         assertOnlyTrustedClientsAreServed(ALL);
@@ -228,7 +228,7 @@ class ClientPortsTlsTest {
   void optionalModeServesTlsAndClearTextAndCountsClearText() throws IOException {
     ServerConfig config = config("--tls-mode=optional");
     Tls trusted = as(alice);
-    try (var unused = StartupProbes.open(config, ServerTls.load(config));
+    try (var _ = StartupProbes.open(config, ServerTls.load(config));
         Socket early = clear(Port.CLIENT)) {
       assertThat(ask(early, Port.CLIENT)).matches(SERVED);
       assertThat(askOnce(Port.CLIENT, trusted)).matches(SERVED);
@@ -257,7 +257,7 @@ class ClientPortsTlsTest {
   void eachAddressFollowsItsOwnScheme() throws IOException {
     String listen = "https://%s,http://%s,http://%s,https://%3$s".formatted(at(0), at(8), at(9));
     ServerConfig config = config("--listen-client=" + listen, "--listen-metrics=http://" + at(1));
-    try (var unused = startReady(config)) {
+    try (var _ = startReady(config)) {
       assertThat(healthCheck("http://" + at(0) + "/livez")).contains("requires TLS");
       for (int index : List.of(1, 8, 9)) {
         assertThat(healthCheck("http://" + at(index) + "/livez")).isEqualTo("0 healthy");
@@ -293,7 +293,7 @@ class ClientPortsTlsTest {
     String events =
         "kurrentdb://admin:changeit@%s,%1$s?tlsCaFile=%s"
             .formatted(at(Port.EVENTS.ordinal()), directory.resolve("ca.crt"));
-    try (var unused = startReady(config("--tls-client-auth=optional"));
+    try (var _ = startReady(config("--tls-client-auth=optional"));
         HttpClient http = HttpClient.newBuilder().sslContext(as(alice).context()).build()) {
       HttpResponse<String> put = post(http, at(0) + "/v3/kv/put", "{\"key\":\"aw==\"}");
       assertThat(put.version()).isEqualTo(HttpClient.Version.HTTP_2);
@@ -328,7 +328,7 @@ class ClientPortsTlsTest {
   @Test
   void aClearTextDashboardDoesNotBypassClientCertificates() throws IOException {
     String dashboard = "http://" + at(Port.DASHBOARD.ordinal());
-    try (var unused = startReady(config("--dashboard-listen=" + dashboard))) {
+    try (var _ = startReady(config("--dashboard-listen=" + dashboard))) {
       for (String path :
           List.of("ring", "data/streams", "data/keys", "data/entries", "data/events")) {
         assertThat(healthCheck(dashboard + "/api/" + path)).contains("403");

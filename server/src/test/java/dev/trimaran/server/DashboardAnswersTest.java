@@ -58,7 +58,7 @@ class DashboardAnswersTest {
 
   @Test
   void theFeedReportsWhenEachNodeLastResponded() throws IOException {
-    try (var unused = start("--roles=cache", "--dashboard-nodes=n2=127.0.0.1:" + ports.getLast())) {
+    try (var _ = start("--roles=cache", "--dashboard-nodes=n2=127.0.0.1:" + ports.getLast())) {
       JsonNode checkpoint =
           first(
               "feed",
@@ -77,8 +77,8 @@ class DashboardAnswersTest {
     String other = "127.0.0.1:" + ports.getLast();
     List<String> words = List.of("--roles=cache", "--dashboard-listen=" + other);
     var loading = ConfigReader.read(ResolvedSettings.of(Dialect.TRIMARAN, words, Map.of()));
-    try (var unused = StartupProbes.open(loading, ServerTls.load(loading));
-        var ignored = start("--roles=cache", "--dashboard-nodes=n2=" + other)) {
+    try (var _ = StartupProbes.open(loading, ServerTls.load(loading));
+        var _ = start("--roles=cache", "--dashboard-nodes=n2=" + other)) {
       first("feed", line -> line.at("/contacts/n2/health").asString("").equals("starting"));
     }
   }
@@ -86,7 +86,7 @@ class DashboardAnswersTest {
   @Test
   void withoutALeaderSubscriptionsAreUnknownRatherThanNone() throws IOException {
     String members = "--initial-cluster=n1=127.0.0.1:1,n2=127.0.0.1:" + ports.getLast();
-    try (var unused = start("--roles=events", members)) {
+    try (var _ = start("--roles=events", members)) {
       JsonNode figures = first("feed", line -> line.has("events"));
       assertThat(figures.has("groups")).isFalse();
       assertThat(figures.has("ageMs")).isTrue();
@@ -107,12 +107,12 @@ class DashboardAnswersTest {
       node.ready().join();
       kv.put(PutRequest.newBuilder().setKey(ByteString.fromHex("61ff01")).build()).join();
       kv.put(PutRequest.newBuilder().setKey(ByteString.fromHex("ff")).build()).join();
-      assertThat(first("data/keys", unused -> true).get("total").asInt()).isEqualTo(2);
-      assertThat(first("data/keys?prefix=a", unused -> true).findValuesAsString("key"))
+      assertThat(first("data/keys", _ -> true).get("total").asInt()).isEqualTo(2);
+      assertThat(first("data/keys?prefix=a", _ -> true).findValuesAsString("key"))
           .containsExactly("a\\xff\\x01");
 
       cache.set("long", "x".repeat(2_000_000));
-      JsonNode found = first("data/entry?key=long", unused -> true);
+      JsonNode found = first("data/entry?key=long", _ -> true);
       assertThat(found.at("/value/size").asInt()).isEqualTo(2_000_000);
       assertThat(found.at("/value/truncated").asBoolean()).isTrue();
     }

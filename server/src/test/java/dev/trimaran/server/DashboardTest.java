@@ -83,11 +83,11 @@ class DashboardTest {
   void theDashboardDoesNotBypassCacheAuthentication() throws IOException {
     Map<String, String> secrets = new HashMap<>(Map.of("TRIMARAN_CACHE_PASSWORD", "of the cache"));
     String set = "{\"key\":\"k\",\"type\":\"string\",\"create\":\"1\",\"value\":\"v\"}";
-    try (var unused = InProcessCluster.launch(config(secrets, "--roles=cache"))) {
+    try (var _ = InProcessCluster.launch(config(secrets, "--roles=cache"))) {
       assertThat(ask("POST /api/data/entry", set)).contains(" 403 ", "--dashboard-password-file");
     }
     secrets.put("TRIMARAN_DASHBOARD_PASSWORD", "sesame");
-    try (var unused = InProcessCluster.launch(config(secrets, "--roles=cache"))) {
+    try (var _ = InProcessCluster.launch(config(secrets, "--roles=cache"))) {
       assertThat(ask("POST /api/data/entry", set)).contains(" 401 ");
       for (String wrong : List.of("Ondyb25n", "c2VzYW1l", "c2VzYW1lOg==", "?")) {
         assertThat(ask("GET /api/feed", "", "Authorization: Basic " + wrong)).contains(" 401 ");
@@ -148,7 +148,7 @@ class DashboardTest {
   @Test
   void idleConnectionsCannotExhaustFileDescriptors() throws IOException {
     List<Socket> idle = new ArrayList<>();
-    try (var unused = InProcessCluster.launch(config(Map.of(), "--roles=cache"))) {
+    try (var _ = InProcessCluster.launch(config(Map.of(), "--roles=cache"))) {
       for (int i = 0; i < 256; i++) {
         idle.add(new Socket("127.0.0.1", port));
       }

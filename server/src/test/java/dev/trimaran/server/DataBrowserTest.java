@@ -513,7 +513,7 @@ class DataBrowserTest {
     var secrets = new HashMap<>(Map.of("TRIMARAN_CACHE_PASSWORD", "of the cache"));
     String[] flags = {"--roles=cache,events", "--events-authentication=on"};
     for (int status : List.of(403, 401)) {
-      try (var unused = start(directory, other, secrets, flags)) {
+      try (var _ = start(directory, other, secrets, flags)) {
         for (String route : ROUTES) {
           assertThat(http(other, route.replace(" ", " /api/"), "{}", "").status())
               .as(route)

@@ -101,7 +101,7 @@ public final class InProcessCluster implements AutoCloseable {
   }
 
   public int port(int node, Port port) {
-    return ports.computeIfAbsent(new Listener(node, port), unused -> FreePorts.pick());
+    return ports.computeIfAbsent(new Listener(node, port), _ -> FreePorts.pick());
   }
 
   public String address(int node, Port port) {
@@ -176,7 +176,7 @@ public final class InProcessCluster implements AutoCloseable {
   public ManagedChannel channel(int node, Port port) {
     return channels.computeIfAbsent(
         new Listener(node, port),
-        unused ->
+        _ ->
             NettyChannelBuilder.forTarget(address(node, port))
                 .usePlaintext()
                 .maxInboundMessageSize(64 << 20)

@@ -103,7 +103,7 @@ class LoadingCacheTest {
   @Test
   void aRoleThatCannotStartReleasesThePortsAndFilesOfTheOtherRoles() throws IOException {
     for (int taken : List.of(cache, store)) {
-      try (var unused = new ServerSocket(taken, 1, InetAddress.getLoopbackAddress())) {
+      try (var _ = new ServerSocket(taken, 1, InetAddress.getLoopbackAddress())) {
         assertThatThrownBy(() -> InProcessCluster.launch(config()))
             .isInstanceOf(IOException.class)
             .hasMessageContainingAll("cannot listen", ":" + taken);

@@ -85,7 +85,7 @@ class MemberServiceTest {
 
   @Test
   void bothStoresServeTheListAndTheEventStoreRequiresAnAdministrator() throws Exception {
-    try (RunningRoles ignored =
+    try (RunningRoles _ =
         start("--roles=kv,events", "--events-listen=" + events, "--events-authentication=on")) {
       MembersBlockingStub open = at(client);
       assertRejected(() -> open.add(add("", unused)), "INVALID_ARGUMENT", "no name");
@@ -151,7 +151,7 @@ class MemberServiceTest {
 
   @Test
   void aCacheOnlyMemberServesTheListOnItsClientAddress() throws Exception {
-    try (RunningRoles unused =
+    try (RunningRoles _ =
         start(
             "--roles=cache",
             "--cache-shards=1",

@@ -119,7 +119,7 @@ class ServedMetricsTest {
     var group = CreateReq.Options.newBuilder().setGroupName("g").setAll(all).setSettings(settings);
     ManagedChannel channel = NettyChannelBuilder.forTarget(address).usePlaintext().build();
     try {
-      var unused =
+      var _ =
           PersistentSubscriptionsGrpc.newBlockingStub(channel)
               .create(CreateReq.newBuilder().setOptions(group).build());
     } finally {

@@ -95,11 +95,11 @@ class ServerAgreementTest {
           List.of(1, 2),
           node -> {
             try {
-              var unused =
+              var _ =
                   cluster
                       .start(node)
                       .anyStopped()
-                      .exceptionallyAsync(ignored -> {
+                      .exceptionallyAsync(_ -> {
                         cluster.stop(node);
                         stopped.complete(node);
                         return null;

@@ -73,7 +73,7 @@ class StartupProbesTest {
   @Test
   void aLoadingNodeIsAliveAndNotReadyOnEveryPortThatHasProbes() throws Exception {
     ServerConfig config = config("--roles=kv,events");
-    try (var unused = openProbes(config)) {
+    try (var _ = openProbes(config)) {
       for (int port : ports) {
         assertThat(healthCheck(port, "/livez")).isEqualTo("0 healthy");
         assertThat(healthCheck(port, "/readyz")).startsWith("1 ").contains("503", "is starting");
@@ -95,7 +95,7 @@ class StartupProbesTest {
   @Test
   void connectionsBeyondTheLimitAreClosed() throws IOException {
     List<Socket> idle = new ArrayList<>();
-    try (var unused = openProbes(config())) {
+    try (var _ = openProbes(config())) {
       while (idle.size() <= StartupProbes.MAX_CONNECTIONS) {
         idle.add(new Socket("127.0.0.1", client));
       }
@@ -111,7 +111,7 @@ class StartupProbesTest {
 
   @Test
   void aWriteFailsOverFromALoadingNodeToAReadyNode() throws IOException {
-    try (var unused = openProbes(config());
+    try (var _ = openProbes(config());
         var node =
             InProcessCluster.launch(config("--listen-client=127.0.0.1:0", "--listen-metrics="))) {
       node.ready().join();
@@ -126,7 +126,7 @@ class StartupProbesTest {
 
   @Test
   void closesAnHttp2ConnectionWithoutAReply() throws IOException {
-    try (var unused = openProbes(config());
+    try (var _ = openProbes(config());
         var socket = new Socket("127.0.0.1", client)) {
       socket.getOutputStream().write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(UTF_8));
       assertThat(socket.getInputStream()).isEmpty();
@@ -144,7 +144,7 @@ class StartupProbesTest {
 
   @Test
   void aTakenMetricsPortIsReportedUnderItsOwnFlag() throws IOException {
-    try (var unused = new ServerSocket(metrics, 1, InetAddress.getLoopbackAddress())) {
+    try (var _ = new ServerSocket(metrics, 1, InetAddress.getLoopbackAddress())) {
       for (String role : List.of("kv", "cache")) {
         assertThatThrownBy(() -> InProcessCluster.launch(config("--roles=" + role)))
             .hasMessageContainingAll("metrics on 127.0.0.1:" + metrics, "--listen-metrics");

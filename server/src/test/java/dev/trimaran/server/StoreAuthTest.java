@@ -197,7 +197,7 @@ class StoreAuthTest {
   /** CVE-2018-16886. */
   @Test
   void theGatewayActsAsItsCallerAndNeverAsTheServer() throws Exception {
-    try (var unused = start()) {
+    try (var _ = start()) {
       Client anonymous = client("");
       Client stranger = client("stranger");
       Client root = client("root");
@@ -217,7 +217,7 @@ class StoreAuthTest {
 
   @Test
   void probesStayOpenAndTheMemberServiceNeedsRoot() throws Exception {
-    try (var unused = start()) {
+    try (var _ = start()) {
       Client anonymous = client("");
       for (String path : List.of("/health", "/readyz", "/livez", "/version", "/metrics")) {
         assertThat(anonymous.http(path, "")).as(path).startsWith("200");
@@ -250,7 +250,7 @@ class StoreAuthTest {
   @Test
   void aRestartKeepsTokensAndThePasswordAndStartsFromASnapshot() throws Exception {
     String token;
-    try (var unused = start()) {
+    try (var _ = start()) {
       Client client = client("");
       token = client.token("root", PASSWORD);
       // The server may rename a file while the directory is listed.
@@ -260,7 +260,7 @@ class StoreAuthTest {
     }
     environment.put("TRIMARAN_AUTH_ROOT_PASSWORD", "another password");
     environment.put("TRIMARAN_DASHBOARD_PASSWORD", "sesame");
-    try (var unused = start("--auth-certificate-users=false")) {
+    try (var _ = start("--auth-certificate-users=false")) {
       Client client = client("root");
       assertThat(client.range()).isEqualTo(NO_USER);
       assertThat(client.with(token).range()).isEqualTo("OK");
@@ -278,7 +278,7 @@ class StoreAuthTest {
     List<String> passwords = List.of(PASSWORD, "added-91c2", "changed-55e0", "mistyped-c3d8");
     Path trace = directory.resolve("trace.ndjson");
     String token;
-    try (var unused = start("--trace-file=" + trace)) {
+    try (var _ = start("--trace-file=" + trace)) {
       Client client = client("");
       token = client.token("root", PASSWORD);
       String login = "{\"name\":\"%s\",\"password\":\"%s\"}";

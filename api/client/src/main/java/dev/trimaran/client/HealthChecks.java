@@ -67,7 +67,7 @@ final class HealthChecks {
           service,
           running.compute(
               service,
-              (unused, last) ->
+              (_, last) ->
                   last != null && !last.isDone()
                       ? last
                       : CompletableFuture.supplyAsync(

@@ -23,7 +23,7 @@ class ClassUnloadingTest {
   void aClosedClientAllowsValueClassesToBeUnloaded() throws Exception {
     var loader =
         withReloadedValue(value -> {
-          try (var unused = Trimaran.connect("trimaran://127.0.0.1:" + FreePorts.pick())) {
+          try (var _ = Trimaran.connect("trimaran://127.0.0.1:" + FreePorts.pick())) {
             Codec.of((Type) value.getClass()).encode(value);
             assertThatThrownBy(() -> Codec.of(Object.class).encode(value))
                 .hasMessageContaining("Setting");
@@ -37,7 +37,7 @@ class ClassUnloadingTest {
   void aClosedLogAllowsEventClassesToBeUnloaded() throws Exception {
     var loader =
         withReloadedValue(event -> {
-          try (var unused = new MemoryEventLog()) {
+          try (var _ = new MemoryEventLog()) {
             JsonEvents json = JsonEvents.of(event.getClass());
             json.fromJson(json.toJson(event));
           }

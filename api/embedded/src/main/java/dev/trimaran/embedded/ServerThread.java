@@ -72,9 +72,9 @@ final class ServerThread {
   /** Starts the cache, the event store and the ports when they are needed, or after a pause. */
   void startStoreFirst(ListedMember self) {
     server.startStoreFirst(() -> {
-      try (var unusedStore = self.reserve(Port.KV);
-          var unusedCache = self.reserve(Port.CACHE);
-          var unusedEvents = self.reserve(Port.EVENTS)) {
+      try (var _ = self.reserve(Port.KV);
+          var _ = self.reserve(Port.CACHE);
+          var _ = self.reserve(Port.EVENTS)) {
         usable.complete(true);
         restIsNeeded.completeOnTimeout(true, PAUSE_MS, TimeUnit.MILLISECONDS).join();
       } catch (IOException e) {
@@ -103,7 +103,7 @@ final class ServerThread {
   }
 
   void start(Map<String, String> settings, String uri) {
-    var unused = ready.thenRun(() -> LOG.info("the member {} of {} is ready", name, uri));
+    var _ = ready.thenRun(() -> LOG.info("the member {} of {} is ready", name, uri));
     Thread.ofPlatform()
         .daemon()
         .inheritInheritableThreadLocals(false)

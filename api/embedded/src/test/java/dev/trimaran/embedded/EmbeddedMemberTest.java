@@ -143,14 +143,14 @@ class EmbeddedMemberTest {
     List<MapChange<String, String>> changes = new CopyOnWriteArrayList<>();
     try (Trimaran client = Trimaran.builder().uri(uri).timeout(Await.TIMEOUT).build()) {
       var map = client.map("m", String.class, String.class);
-      try (var unused = builder.start()) {
+      try (var _ = builder.start()) {
         map.watch(changes::add);
         map.put("changed", "new");
         map.remove("removed");
         map.put("added", "new");
         Await.until("all changes are delivered", () -> changes.size() == 6);
       }
-      try (var unused = builder.directory(earlier).setting("cluster.force-new", "true").start()) {
+      try (var _ = builder.directory(earlier).setting("cluster.force-new", "true").start()) {
         Await.until("the removal is delivered", () -> changes.getLast().value().isEmpty());
       }
     }

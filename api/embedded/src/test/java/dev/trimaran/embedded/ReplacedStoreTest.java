@@ -43,10 +43,10 @@ class ReplacedStoreTest {
               .map("limits", String.class, String.class)
               .watch(change -> seen.add(change.value().orElse("")));
       assertThat(watch.awaitReady(Duration.ZERO)).isFalse();
-      try (var unused = startWith(first, "first")) {
+      try (var _ = startWith(first, "first")) {
         Await.until("the first entry arrives", () -> seen.contains("first"));
       }
-      try (var unused = startWith(second, "")) {
+      try (var _ = startWith(second, "")) {
         Await.until("the second entry arrives", () -> seen.contains("second"));
         assertThat(client.health().problems())
             .anyMatch(problem -> problem.contains("fencing tokens"));

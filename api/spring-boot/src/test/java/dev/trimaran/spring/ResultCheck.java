@@ -81,10 +81,10 @@ final class ResultCheck {
   /** A collection need not keep its class. */
   private static String kind(Object value) {
     return switch (value) {
-      case SortedSet<?> ignored -> "SortedSet";
-      case Set<?> ignored -> "Set";
-      case Collection<?> ignored -> "Collection";
-      case Map<?, ?> ignored -> "Map";
+      case SortedSet<?> _ -> "SortedSet";
+      case Set<?> _ -> "Set";
+      case Collection<?> _ -> "Collection";
+      case Map<?, ?> _ -> "Map";
       default -> value.getClass().getName();
     };
   }

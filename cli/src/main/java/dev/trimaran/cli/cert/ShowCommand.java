@@ -104,7 +104,7 @@ final class ShowCommand extends DirectoryCommand {
       return usages == null
           ? List.of("any")
           : usages.stream().map(id -> USAGES.getOrDefault(id, id)).toList();
-    } catch (CertificateParsingException ignored) {
+    } catch (CertificateParsingException _) {
       return List.of("unreadable");
     }
   }

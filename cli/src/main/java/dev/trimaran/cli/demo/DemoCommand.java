@@ -121,7 +121,7 @@ public final class DemoCommand implements Callable<Integer> {
         console,
         subcommands,
         (directory, options) ->
-            new LocalCluster(directory, ProgressListener.NONE).up(options, unused -> {}));
+            new LocalCluster(directory, ProgressListener.NONE).up(options, _ -> {}));
   }
 
   DemoCommand(Console console, ToIntBiFunction<Console, String[]> subcommands, Starter starter) {
@@ -148,7 +148,7 @@ public final class DemoCommand implements Callable<Integer> {
     try {
       start();
       return run();
-    } catch (InterruptedException ignored) {
+    } catch (InterruptedException _) {
       return ExitCode.INTERRUPTED.number();
     } finally {
       try {
@@ -266,14 +266,14 @@ public final class DemoCommand implements Callable<Integer> {
           .redirectErrorStream(true)
           .redirectOutput(ProcessBuilder.Redirect.DISCARD)
           .start();
-    } catch (IOException ignored) {
+    } catch (IOException _) {
       printLine("open " + url + " in a browser");
     }
   }
 
   private void runSubcommand(Console on, String... words) {
     Stream<String> all = Stream.concat(Stream.of(words), Stream.of("--dir", cluster.toString()));
-    int unused = subcommands.applyAsInt(on, all.toArray(String[]::new));
+    int _ = subcommands.applyAsInt(on, all.toArray(String[]::new));
   }
 
   private synchronized void printLine(String line) {
@@ -302,7 +302,7 @@ public final class DemoCommand implements Callable<Integer> {
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    } catch (InterruptedException ignored) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -41,10 +41,10 @@ final class DemoReadModel implements AutoCloseable {
    */
   private void run(Projector projector) {
     while (stop.availablePermits() == 0) {
-      try (RunningProjection unused = projector.async(SqlProjection.parse(DemoOrders.PROJECTION))) {
+      try (RunningProjection _ = projector.async(SqlProjection.parse(DemoOrders.PROJECTION))) {
         stop.acquireUninterruptibly();
         return;
-      } catch (RuntimeException ignored) {
+      } catch (RuntimeException _) {
         // Either the cluster is slow or unavailable, or the demo is shutting down and has closed
         // the event log.
         LockSupport.parkNanos(RETRY_PAUSE.toNanos());
@@ -56,8 +56,8 @@ final class DemoReadModel implements AutoCloseable {
   public void close() {
     stop.release();
     try {
-      boolean unused = thread.join(STOP_TIMEOUT);
-    } catch (InterruptedException ignored) {
+      boolean _ = thread.join(STOP_TIMEOUT);
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -34,7 +34,7 @@ final class Keyboard implements AutoCloseable {
       for (int key = in.read(); key >= 0; key = in.read()) {
         keys.add(Character.toLowerCase((char) key));
       }
-    } catch (IOException ignored) {
+    } catch (IOException _) {
       // Without keyboard input, the demo runs until Ctrl-C.
     }
   }
@@ -65,7 +65,7 @@ final class Keyboard implements AutoCloseable {
       if (!settings.isEmpty()) {
         stty(settings);
       }
-    } catch (InterruptedException ignored) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

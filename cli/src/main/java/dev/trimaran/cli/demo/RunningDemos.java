@@ -110,7 +110,7 @@ public final class RunningDemos {
   private List<ClusterDirectory> find() {
     try {
       return isLocalClusterStarted() ? List.of() : findAll();
-    } catch (RuntimeException ignored) {
+    } catch (RuntimeException _) {
       return List.of(); // The subcommand reports any problem with the default directory.
     }
   }
@@ -124,7 +124,7 @@ public final class RunningDemos {
           demos.add(new ClusterDirectory(path));
         }
       }
-    } catch (IOException | RuntimeException ignored) {
+    } catch (IOException | RuntimeException _) {
       return List.of(); // A demo cannot run without a readable temporary directory.
     }
     return demos;
@@ -142,7 +142,7 @@ public final class RunningDemos {
     try {
       return Files.getOwner(path, NOFOLLOW_LINKS).getName().equals(System.getProperty("user.name"))
           && new ClusterDirectory(path).isRunning();
-    } catch (IOException | RuntimeException ignored) {
+    } catch (IOException | RuntimeException _) {
       return false; // The demo is starting or exiting, or has left damaged files.
     }
   }

@@ -77,7 +77,7 @@ final class PutOptions {
   static long leaseId(String text) {
     try {
       return Long.parseUnsignedLong(text, 16);
-    } catch (NumberFormatException ignored) {
+    } catch (NumberFormatException _) {
       throw TrimaranException.usage(
           "'" + text + "' is not a lease ID: lease IDs are hexadecimal", "trimaran kv lease list");
     }

@@ -80,7 +80,7 @@ final class ShellWords {
     bytes.writeBytes(text.substring(end).getBytes(UTF_8));
     try {
       return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes.toByteArray())).toString();
-    } catch (CharacterCodingException ignored) {
+    } catch (CharacterCodingException _) {
       throw syntaxError(
           "\""
               + text

@@ -105,7 +105,7 @@ final class TxnText {
   private static long number(String text) {
     try {
       return Long.parseLong(text);
-    } catch (NumberFormatException ignored) {
+    } catch (NumberFormatException _) {
       throw syntaxError("'" + text + "' is not a number");
     }
   }

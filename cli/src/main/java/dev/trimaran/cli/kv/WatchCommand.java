@@ -70,9 +70,9 @@ public final class WatchCommand extends ConsoleCommand {
             .build();
     BlockingQueue<QueueItem> queue = new LinkedBlockingQueue<>(MAX_QUEUED_RESPONSES);
     try (KvClient client = connection.connect().open();
-        Watch unused = client.watch(request, new QueueingListener(queue))) {
+        Watch _ = client.watch(request, new QueueingListener(queue))) {
       print(queue);
-    } catch (InterruptedException ignored) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
@@ -111,7 +111,7 @@ public final class WatchCommand extends ConsoleCommand {
     private void put(QueueItem item) {
       try {
         queue.put(item);
-      } catch (InterruptedException ignored) {
+      } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
       }
     }

@@ -84,7 +84,7 @@ public final class Converters {
   public static Optional<Long> count(String text) {
     try {
       return Optional.of(Long.parseLong(text)).filter(count -> count >= 0);
-    } catch (NumberFormatException ignored) {
+    } catch (NumberFormatException _) {
       return Optional.empty();
     }
   }
@@ -95,7 +95,7 @@ public final class Converters {
     public UUID convert(String text) {
       try {
         return UUID.fromString(text);
-      } catch (IllegalArgumentException ignored) {
+      } catch (IllegalArgumentException _) {
         throw new TypeConversionException(
             "'" + text + "' is not a UUID, such as " + new UUID(1, 1));
       }

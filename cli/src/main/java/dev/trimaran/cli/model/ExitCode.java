@@ -38,9 +38,9 @@ public enum ExitCode {
   /** Returns the exit code for a failure. */
   public static ExitCode of(TrimaranException failure) {
     return switch (failure) {
-      case Denied ignored -> DENIED;
-      case Unreachable ignored -> UNREACHABLE;
-      case OutcomeUnknown ignored -> INDEFINITE;
+      case Denied _ -> DENIED;
+      case Unreachable _ -> UNREACHABLE;
+      case OutcomeUnknown _ -> INDEFINITE;
       case Rejected rejected ->
           switch (rejected.reason()) {
             case INVALID_INPUT -> USAGE;

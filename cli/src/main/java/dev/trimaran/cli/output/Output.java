@@ -65,7 +65,7 @@ public final class Output {
       return !out.checkError(); // This also flushes.
     });
     if (isFirst.get()) {
-      result(Map.of(field, List.of()), unused -> {});
+      result(Map.of(field, List.of()), _ -> {});
     } else if (format == OutputFormat.json) {
       out.println("]}");
     }

@@ -88,7 +88,7 @@ final class RunCommand extends ConsoleCommand {
     data.put("position", running.position());
     output().result(data, name + " has processed all events before position " + running.position());
     while (!once) {
-      var unused = running.await(Long.MAX_VALUE - 1, POLL_INTERVAL);
+      var _ = running.await(Long.MAX_VALUE - 1, POLL_INTERVAL);
       lastReported = reportFailure(running.failure(), lastReported);
     }
   }

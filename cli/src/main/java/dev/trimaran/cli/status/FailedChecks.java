@@ -33,7 +33,7 @@ final class FailedChecks {
           .filter(line -> line.startsWith(FAILED_MARK))
           .map(line -> line.substring(FAILED_MARK.length()))
           .reduce((first, second) -> first + "; " + second);
-    } catch (IOException | TrimaranException ignored) {
+    } catch (IOException | TrimaranException _) {
       return Optional.empty(); // The caller reports the original failure.
     }
   }

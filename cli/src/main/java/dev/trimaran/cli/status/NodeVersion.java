@@ -19,7 +19,7 @@ final class NodeVersion {
     try {
       Object version = JsonTrees.object(http.get("/endpoints").body()).get("version");
       return Optional.ofNullable(version).map(String::valueOf);
-    } catch (IOException | TrimaranException ignored) {
+    } catch (IOException | TrimaranException _) {
       return Optional.empty(); // The caller shows the version of the API instead.
     }
   }

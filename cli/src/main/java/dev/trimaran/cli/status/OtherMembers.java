@@ -88,7 +88,7 @@ record OtherMembers(Map<Long, Member> all, List<Member> members) {
   private static String address(List<String> urls) {
     try {
       return Endpoints.parse(Service.KV, String.join(",", urls)).addresses().getFirst();
-    } catch (TrimaranException ignored) {
+    } catch (TrimaranException _) {
       return "";
     }
   }

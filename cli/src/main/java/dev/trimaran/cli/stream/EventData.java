@@ -98,7 +98,7 @@ final class EventData {
       return parser.nextToken() == null
           ? Optional.empty()
           : Optional.of("another value follows the first");
-    } catch (UnexpectedEndOfInputException ignored) {
+    } catch (UnexpectedEndOfInputException _) {
       return Optional.of("the value is incomplete");
     } catch (JacksonException e) {
       // The parser's own message names its classes and settings.

@@ -59,7 +59,7 @@ abstract sealed class GroupCommand extends ConsoleCommand {
         options.setStreamIdentifier(identifier(stream));
       }
       DeleteReq request = DeleteReq.newBuilder().setOptions(options).build();
-      var unused = connection.connect().executeOnLeader(client -> client.groups().delete(request));
+      var _ = connection.connect().executeOnLeader(client -> client.groups().delete(request));
       output().result(Map.of("stream", stream, "group", group, "deleted", true), "OK");
     }
   }
@@ -92,7 +92,7 @@ abstract sealed class GroupCommand extends ConsoleCommand {
       } else {
         options.setStreamIdentifier(identifier(stream));
       }
-      var unused = client.groups().getInfo(GetInfoReq.newBuilder().setOptions(options).build());
+      var _ = client.groups().getInfo(GetInfoReq.newBuilder().setOptions(options).build());
     }
 
     @Override
@@ -142,7 +142,7 @@ abstract sealed class GroupCommand extends ConsoleCommand {
       } else {
         options.setStreamIdentifier(identifier(stream));
       }
-      var unused =
+      var _ =
           connection
               .connect()
               .executeOnLeader(client -> {

@@ -85,7 +85,7 @@ final class SubscriptionCreateCommand extends ConsoleCommand {
           "--max-retries is negative", "specify 0 or more, such as --max-retries 10");
     }
     CreateReq request = request();
-    var unused = connection.connect().executeOnLeader(client -> client.groups().create(request));
+    var _ = connection.connect().executeOnLeader(client -> client.groups().create(request));
     output().result(Map.of("stream", stream, "group", group, "created", true), "OK");
   }
 

@@ -52,7 +52,7 @@ final class UserCommand {
     String name = "";
 
     void send(Function<UsersBlockingStub, Object> request) {
-      var unused = connection.connect().executeWrite(client -> request.apply(client.users()));
+      var _ = connection.connect().executeWrite(client -> request.apply(client.users()));
       output().result(Map.of("user", name), "OK");
     }
   }

@@ -25,7 +25,7 @@ class DemoTest {
   void closingTheReadModelClosesItsDatabase(@TempDir Path directory) {
     var log = new MemoryEventLog();
     new DemoOrders(log).write(0);
-    try (var unused = new DemoReadModel(log, directory)) {
+    try (var _ = new DemoReadModel(log, directory)) {
       Await.until("the database is open", () -> Files.exists(directory.resolve("orders.db-wal")));
     } finally {
       System.clearProperty("org.sqlite.tmpdir");
@@ -40,8 +40,8 @@ class DemoTest {
     var demo =
         new DemoCommand(
             new Console(InputStream.nullInputStream(), nowhere, nowhere, false),
-            (unused, unused2) -> 0,
-            (directory, unused) -> {
+            (_, _) -> 0,
+            (directory, _) -> {
               directories.add(directory);
               throw TrimaranException.failed("NODE_EXITED", "n1 stopped", "");
             });

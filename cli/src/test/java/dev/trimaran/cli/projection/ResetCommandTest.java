@@ -33,9 +33,9 @@ class ResetCommandTest {
     Projection seen =
         Projection.named("seen")
             .schema("CREATE TABLE {seen} (stream TEXT)")
-            .onType("Opened", (unused, unused2) -> {});
+            .onType("Opened", (_, _) -> {});
     Projector.of(new MemoryEventLog(), JsonEvents.of(), new JdbcDatabase(url))
-        .rebuild(seen, 1, unused -> {});
+        .rebuild(seen, 1, _ -> {});
   }
 
   private void reset(String typed, String... arguments) {

@@ -104,7 +104,7 @@ class RunCommandTest {
     var starting = new CountDownLatch(1);
     var resume = new CountDownLatch(1);
     InvocationHandler pausesWorker =
-        (unused, method, arguments) -> {
+        (_, method, arguments) -> {
           if (Thread.currentThread().getName().startsWith("projection-seen-")) {
             starting.countDown();
             resume.await();

@@ -170,7 +170,7 @@ final class Adapter implements Consensus {
 
   private void dispatch(Input input) {
     switch (input) {
-      case Input.Tick ignored -> tick();
+      case Input.Tick _ -> tick();
       case Input.Received i -> {
         requireSameMembers(i.message());
         onMessage(i.from(), i.message());
@@ -188,9 +188,9 @@ final class Adapter implements Consensus {
       case Input.SnapshotInstalled i -> install.installed(i.meta());
       // These two inputs occur only with a log that is never compacted, which is not supported
       // here.
-      case Input.EntriesRead ignored -> {}
-      case Input.EntriesUnreadable ignored -> {}
-      case Input.Unreachable ignored -> {
+      case Input.EntriesRead _ -> {}
+      case Input.EntriesUnreadable _ -> {}
+      case Input.Unreachable _ -> {
         // This optional hint can be ignored.
       }
     }
@@ -282,13 +282,13 @@ final class Adapter implements Consensus {
           node.emit(new Effect.ProposalsRefused(m.ids(), m.why(), m.leader()));
       case Message.ReadIndexRequest m -> reads.onReadIndexRequest(from, m.context(), status);
       case Message.ReadIndexResponse m -> reads.onReadIndexResponse(m);
-      case Message.RejoinRequest ignored -> {
+      case Message.RejoinRequest _ -> {
         changes.forget(from);
         if (isLeader() && node.catchUp.rejoin(from, status.term())) {
           raft.onNewEntries();
         }
       }
-      case Message.RejoinResponse ignored -> {
+      case Message.RejoinResponse _ -> {
         // The enclosing server handles this message before it reaches the adapter.
       }
     }

@@ -124,7 +124,7 @@ final class CatchUp {
    * entry was appended.
    */
   boolean rejoin(NodeId from, long term) {
-    Rejoining voter = rejoining.computeIfAbsent(from, unused -> new Rejoining());
+    Rejoining voter = rejoining.computeIfAbsent(from, _ -> new Rejoining());
     boolean needsNewBarrier = voter.barrier <= node.log().commitIndex();
     if (needsNewBarrier) {
       voter.barrier = node.log().lastIndex() + 1;

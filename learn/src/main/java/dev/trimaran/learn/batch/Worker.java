@@ -82,7 +82,7 @@ final class Worker {
     } catch (LearnException e) {
       String message = String.valueOf(e.getMessage()).replace(project + File.separator, "");
       report(Result.of(Outcome.COMPILE_ERROR, message.replaceFirst("\n", ": ")), steps.size());
-    } catch (ClassNotFoundException ignored) {
+    } catch (ClassNotFoundException _) {
       report(Result.of(Outcome.COMPILE_ERROR, file + " must declare " + name), steps.size());
     }
   }

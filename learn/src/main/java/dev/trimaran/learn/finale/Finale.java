@@ -187,11 +187,11 @@ public final class Finale {
   private static void moveLeader(Member leader, long target) {
     ManagedChannel channel = Connector.CLEAR_TEXT.grpc(leader.endpoint()).build();
     try {
-      var unused =
+      var _ =
           MaintenanceGrpc.newBlockingStub(channel)
               .withDeadlineAfter(5, TimeUnit.SECONDS)
               .moveLeader(MoveLeaderRequest.newBuilder().setTargetID(target).build());
-    } catch (StatusRuntimeException ignored) {
+    } catch (StatusRuntimeException _) {
       // The caller checks which node leads, and retries.
     } finally {
       channel.shutdownNow();

@@ -57,12 +57,12 @@ final class Writers implements AutoCloseable {
         try {
           KvClient.join(client.put(key, key));
           acknowledged.add(key);
-        } catch (KvException ignored) {
+        } catch (KvException _) {
           // The write was not acknowledged, so the key may or may not exist.
         }
         Thread.sleep(PAUSE_MILLIS);
       }
-    } catch (InterruptedException ignored) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
@@ -84,9 +84,9 @@ final class Writers implements AutoCloseable {
         }
         Thread.sleep(ETCDCTL_PAUSE_MILLIS);
       }
-    } catch (IOException ignored) {
+    } catch (IOException _) {
       hasEtcdctl = false;
-    } catch (InterruptedException ignored) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
@@ -99,7 +99,7 @@ final class Writers implements AutoCloseable {
       for (Thread thread : threads) {
         thread.join();
       }
-    } catch (InterruptedException ignored) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -63,7 +63,7 @@ public final class Attempt {
     CodeRules.SHAPE.require(Modifier.isPublic(solution.getModifiers()), "%s is not public", name);
     try {
       return solution.getConstructor(parameters);
-    } catch (NoSuchMethodException ignored) {
+    } catch (NoSuchMethodException _) {
       String list = parameters.length == 0 ? "" : parameters[0].getSimpleName();
       throw new Violation(
           CodeRules.SHAPE, "the public constructor " + name + "(" + list + ") is missing");
@@ -130,15 +130,15 @@ public final class Attempt {
     String place = place(thrown.getStackTrace());
     return switch (thrown) {
       case Violation violation -> violation;
-      case OutOfMemoryError ignored -> new Violation(CodeRules.MEMORY, "the heap is full" + place);
-      case StackOverflowError ignored -> new Violation(CodeRules.ENDS, "endless recursion" + place);
+      case OutOfMemoryError _ -> new Violation(CodeRules.MEMORY, "the heap is full" + place);
+      case StackOverflowError _ -> new Violation(CodeRules.ENDS, "endless recursion" + place);
       case ExceptionInInitializerError e -> violation(requireNonNull(e.getCause()));
-      case ConcurrentModificationException ignored when place.isEmpty() ->
+      case ConcurrentModificationException _ when place.isEmpty() ->
           new Violation(
               CodeRules.LIVE_VIEW,
               "expected a result that stays the same, got a ConcurrentModificationException when"
                   + " the grader read the result later");
-      case ConcurrentModificationException ignored ->
+      case ConcurrentModificationException _ ->
           new Violation(CodeRules.CHANGED_WHILE_ITERATING, describe(thrown) + place);
       default -> unexpected(thrown, place);
     };

@@ -142,7 +142,7 @@ public final class Grader {
           String detail = "a call does not return" + attempt.place(thread.getStackTrace());
           return failed(attempt, new Violation(CodeRules.ENDS, detail), Story.silent());
         }
-      } catch (OutOfMemoryError ignored) {
+      } catch (OutOfMemoryError _) {
         // The learner's thread will also run out of memory, and then free the heap.
       }
     }

@@ -98,10 +98,10 @@ final class StaticState {
           List.of(contents(entry.getKey(), depth), contents(entry.getValue(), depth));
       case Collection<?> all -> all.stream().map(each -> contents(each, depth + 1)).toList();
       case AtomicReference<?> reference -> contents(reference.get(), depth + 1);
-      case Number ignored -> value.toString();
-      case CharSequence ignored -> value.toString();
-      case AtomicBoolean ignored -> value.toString();
-      case BitSet ignored -> value.toString();
+      case Number _ -> value.toString();
+      case CharSequence _ -> value.toString();
+      case AtomicBoolean _ -> value.toString();
+      case BitSet _ -> value.toString();
       case Object array when array.getClass().isArray() ->
           IntStream.range(0, Array.getLength(array))
               .mapToObj(i -> contents(Array.get(array, i), depth + 1))

@@ -311,8 +311,8 @@ final class MembersWeek {
     int old = shrink(cluster);
     int[] side = {old, cluster.after(old, 3), cluster.after(old, 4)};
     cluster.partition(side);
-    var unused = cluster.changeVoters(old, side);
-    var unused2 = cluster.increment(old);
+    var _ = cluster.changeVoters(old, side);
+    var _ = cluster.increment(old);
     cluster.increment(cluster.awaitLeader(old), 1);
     cluster.recover();
   }
@@ -324,7 +324,7 @@ final class MembersWeek {
         cluster ->
             (node, dice) -> {
               if (dice % 3 == 0 && cluster.leader() != 0) {
-                var unused = cluster.changeVoters(cluster.leader(), subset(1 + dice / 3 % 31));
+                var _ = cluster.changeVoters(cluster.leader(), subset(1 + dice / 3 % 31));
               } else {
                 RandomRuns.readsAndWrites(cluster).request(node, dice);
               }

@@ -116,7 +116,7 @@ final class NodeCluster {
     this.consensus = consensus;
     this.machines = machines;
     simulation = new Simulation(seed);
-    history = new Recorder<>(unused -> false, simulation::nowNanos);
+    history = new Recorder<>(_ -> false, simulation::nowNanos);
     ids = ids(IntStream.rangeClosed(1, size).toArray());
     startAll();
   }
@@ -184,7 +184,7 @@ final class NodeCluster {
       RaftNode node = RaftNode.start(simulation.world(id), config, counter, consensus);
       nodes.put(number, node);
       node.onRoleChange(view -> roleChanged(number, view));
-      var unused = node.stopped().whenComplete((unused2, cause) -> fail(cause));
+      var _ = node.stopped().whenComplete((_, cause) -> fail(cause));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -357,7 +357,7 @@ final class NodeCluster {
     }
 
     void send(int node) {
-      var unused =
+      var _ =
           sendAndLoseReply(node)
               .thenAccept(reply -> ((Counter.Reply) reply).value().ifPresent(this::complete));
     }
@@ -385,7 +385,7 @@ final class NodeCluster {
       narrate("a read arrives at n" + node);
       Recorder<Operation, Long>.PendingCall call = history.invoke("at n" + node, Operation.READ);
       Counter counter = counter(node);
-      var unused =
+      var _ =
           target
               .readIndex()
               .thenRun(() -> {

@@ -49,7 +49,7 @@ public final class OptionalWeeks {
       try {
         Class<?> raft = Class.forName(name, false, type.getClassLoader());
         return new LabConsensus(node -> create(raft, node), parts);
-      } catch (ClassNotFoundException ignored) {
+      } catch (ClassNotFoundException _) {
         // Try the next name.
       }
     }

@@ -37,7 +37,7 @@ final class RandomRuns {
   /** Returns a workload of increments, and of reads on the same node. */
   static Workload readsAndWrites(NodeCluster cluster) {
     return (node, dice) -> {
-      var unused = dice % 2 == 0 ? cluster.increment(node) : cluster.read(node);
+      var _ = dice % 2 == 0 ? cluster.increment(node) : cluster.read(node);
     };
   }
 

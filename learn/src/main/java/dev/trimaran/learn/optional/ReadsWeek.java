@@ -272,7 +272,7 @@ final class ReadsWeek {
     cluster.slowClock(old);
     cluster.partition(old);
     cluster.increment(cluster.awaitLeader(old), 1);
-    var unused = cluster.read(old);
+    var _ = cluster.read(old);
     cluster.run(200);
     cluster.recover();
   }

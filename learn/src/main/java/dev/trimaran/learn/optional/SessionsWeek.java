@@ -139,7 +139,7 @@ final class SessionsWeek {
         latest.put(client, command);
       }
       if (dice / 3 % 3 == 0) {
-        var unused = command.sendAndLoseReply(node);
+        var _ = command.sendAndLoseReply(node);
       } else {
         command.send(node);
       }

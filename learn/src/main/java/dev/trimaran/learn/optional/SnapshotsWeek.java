@@ -291,8 +291,8 @@ final class SnapshotsWeek {
         attempt,
         (seed, story) -> cluster(attempt, seed, story),
         cluster ->
-            (node, unused) -> {
-              var unused2 = cluster.increment(cluster.leader() == 0 ? node : cluster.leader());
+            (node, _) -> {
+              var _ = cluster.increment(cluster.leader() == 0 ? node : cluster.leader());
             });
   }
 }

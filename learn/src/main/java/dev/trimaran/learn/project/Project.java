@@ -39,7 +39,7 @@ public final class Project {
     if (Files.exists(root.resolve(PROGRESS_FILE))) {
       try (Reader reader = Files.newBufferedReader(root.resolve(PROGRESS_FILE))) {
         progress.load(reader);
-      } catch (IllegalArgumentException | CharacterCodingException ignored) {
+      } catch (IllegalArgumentException | CharacterCodingException _) {
         throw corruptProgressFile();
       }
     }
@@ -186,7 +186,7 @@ public final class Project {
   public int number(String key) {
     try {
       return Integer.parseInt(progress.getProperty(key, "0"));
-    } catch (NumberFormatException ignored) {
+    } catch (NumberFormatException _) {
       throw corruptProgressFile();
     }
   }

@@ -125,7 +125,7 @@ final class Invariants {
       committed(node, before.committed());
     }
     for (Effect effect : effects) {
-      if (effect instanceof Effect.Send(var unused, Message.AppendRequest request)) {
+      if (effect instanceof Effect.Send(var _, Message.AppendRequest request)) {
         announced = Math.max(announced, request.leaderCommit());
       }
     }
@@ -138,9 +138,7 @@ final class Invariants {
     if (message instanceof Message.VoteResponse vote && !vote.pre()) {
       mustAdoptTerm = true;
       if (vote.granted()) {
-        grants
-            .computeIfAbsent(new Voter(node.number, vote.term()), unused -> new HashSet<>())
-            .add(from);
+        grants.computeIfAbsent(new Voter(node.number, vote.term()), _ -> new HashSet<>()).add(from);
       }
     }
     if (mustAdoptTerm && now.term() < message.term()) {

@@ -30,13 +30,11 @@ final class Narration {
   static boolean isNoteworthy(View before, View after, Input input, List<Effect> effects) {
     boolean routine =
         switch (input) {
-          case Input.Tick ignored -> true;
-          case Input.Persisted ignored -> true;
-          case Input.Received(var unused, Message.AppendRequest request) ->
-              request.entries().isEmpty();
-          case Input.Received(var peer, Message.VoteResponse unused) ->
-              after.role() != Role.CANDIDATE;
-          case Input.Received(var peer, Message.AppendResponse unused) -> true;
+          case Input.Tick _ -> true;
+          case Input.Persisted _ -> true;
+          case Input.Received(var _, Message.AppendRequest request) -> request.entries().isEmpty();
+          case Input.Received(var peer, Message.VoteResponse _) -> after.role() != Role.CANDIDATE;
+          case Input.Received(var peer, Message.AppendResponse _) -> true;
           default -> false;
         };
     return !routine
@@ -46,9 +44,9 @@ final class Narration {
 
   private static boolean isNoteworthy(Effect effect) {
     return switch (effect) {
-      case Effect.Send(var unused, Message.AppendResponse reply) -> !reply.success();
-      case Effect.Send(var unused, Message message) -> !(message instanceof Message.AppendRequest);
-      case Effect.ReadReady ignored -> true;
+      case Effect.Send(var _, Message.AppendResponse reply) -> !reply.success();
+      case Effect.Send(var _, Message message) -> !(message instanceof Message.AppendRequest);
+      case Effect.ReadReady _ -> true;
       default -> false;
     };
   }
@@ -76,7 +74,7 @@ final class Narration {
     boolean startsElection =
         input instanceof Input.Tick
             && effects.stream()
-                .anyMatch(e -> e instanceof Effect.Send(var peer, Message.VoteRequest unused));
+                .anyMatch(e -> e instanceof Effect.Send(var peer, Message.VoteRequest _));
     var text = new StringBuilder(startsElection ? "times out" : input(input));
     Map<String, String> receivers = new LinkedHashMap<>();
     for (Effect effect : effects) {
@@ -100,11 +98,11 @@ final class Narration {
 
   private static String input(Input input) {
     return switch (input) {
-      case Input.Received(var peer, Message.TimeoutNow unused) -> "times out";
+      case Input.Received(var peer, Message.TimeoutNow _) -> "times out";
       case Input.Received(NodeId from, Message m) -> "gets " + message(m) + " from n" + from;
-      case Input.Proposed ignored -> "gets a command";
-      case Input.ReadRequested ignored -> "gets a read";
-      case Input.Persisted ignored -> "has synced its disk";
+      case Input.Proposed _ -> "gets a command";
+      case Input.ReadRequested _ -> "gets a read";
+      case Input.Persisted _ -> "has synced its disk";
       default -> "gets a timer tick";
     };
   }

@@ -127,10 +127,10 @@ final class Recorder {
    */
   void handled(Machine node, View before, Input input, List<Effect> effects, boolean required) {
     boolean shown = required || Narration.isNoteworthy(before, node.view(), input, effects);
-    boolean isRequest = input instanceof Input.Received(var peer, Message.AppendRequest unused);
+    boolean isRequest = input instanceof Input.Received(var peer, Message.AppendRequest _);
     List<Message> replies = new ArrayList<>();
     for (Effect effect : effects) {
-      if (effect instanceof Effect.Send(var unused, Message.AppendResponse reply)) {
+      if (effect instanceof Effect.Send(var _, Message.AppendResponse reply)) {
         replies.add(reply);
       }
     }
@@ -145,7 +145,7 @@ final class Recorder {
     } else if (!required && !Narration.hasStateChanged(before, node.view())) {
       story.markMinor();
     }
-    List<Story.Line> waiting = unanswered.computeIfAbsent(node, unused -> new ArrayList<>());
+    List<Story.Line> waiting = unanswered.computeIfAbsent(node, _ -> new ArrayList<>());
     if (isRequest || !replies.isEmpty()) {
       waiting.add(line);
     }
@@ -154,7 +154,7 @@ final class Recorder {
       replies.forEach(reply -> causes.put(reply, lines));
       waiting.removeAll(lines);
     }
-    if (shown && input instanceof Input.Received(var unused, Message message)) {
+    if (shown && input instanceof Input.Received(var _, Message message)) {
       causes.getOrDefault(message, List.of()).forEach(Story.Line::reveal);
     }
   }

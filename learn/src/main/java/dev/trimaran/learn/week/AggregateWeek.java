@@ -307,7 +307,7 @@ final class AggregateWeek {
             Stream.generate(() -> new Action(ShowModel.randomCommand(random), random.nextInt(4)))
                 .limit(50)
                 .toList(),
-        (unused, plan, story) -> {
+        (_, plan, story) -> {
           var run = new Run(attempt, story);
           for (Action action : plan) {
             run.handle(action.command());

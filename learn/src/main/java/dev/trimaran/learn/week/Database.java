@@ -36,9 +36,7 @@ final class Database implements Tables {
     for (Change change : applies ? changes : List.<Change>of()) {
       switch (change) {
         case Put put ->
-            tables
-                .computeIfAbsent(put.table(), unused -> new TreeMap<>())
-                .put(put.key(), put.value());
+            tables.computeIfAbsent(put.table(), _ -> new TreeMap<>()).put(put.key(), put.value());
         case Drop drop -> tables.remove(drop.table());
       }
     }
@@ -75,7 +73,7 @@ final class Database implements Tables {
     try {
       call.run();
       return false;
-    } catch (Outage ignored) {
+    } catch (Outage _) {
       return true;
     } finally {
       commitsUntilOutage = 0;

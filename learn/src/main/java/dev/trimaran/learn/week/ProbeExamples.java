@@ -43,7 +43,7 @@ final class ProbeExamples {
     var m1 = new LoneMember(attempt, LARGE_GROUP);
     warmUp(m1);
     m1.narrate("the other members stop answering");
-    periodsUntilSuspicion(m1, unused -> Optional.empty(), NEVER_SUSPECTS, TIMEOUT_PERIODS);
+    periodsUntilSuspicion(m1, _ -> Optional.empty(), NEVER_SUSPECTS, TIMEOUT_PERIODS);
   }
 
   /** Answers every ping for a while, and returns the acks. */
@@ -97,8 +97,7 @@ final class ProbeExamples {
   /** Requires that unrelated acks do not delay a suspicion, compared with a run without acks. */
   static void lateAck(Attempt attempt) {
     int periods =
-        withUnrelatedAcks(
-            attempt, NEVER_SUSPECTS, TIMEOUT_PERIODS, (unused, unused2) -> Optional.empty());
+        withUnrelatedAcks(attempt, NEVER_SUSPECTS, TIMEOUT_PERIODS, (_, _) -> Optional.empty());
     withUnrelatedAcks(
         attempt,
         OLD_ACK,
@@ -113,7 +112,7 @@ final class ProbeExamples {
         attempt,
         FOREIGN_ACK,
         periods,
-        (ping, unused) -> {
+        (ping, _) -> {
           List<String> others = new ArrayList<>(List.of("m2", "m3", "m4"));
           others.remove(ping.target());
           return Optional.of(
@@ -136,7 +135,7 @@ final class ProbeExamples {
     LoneMember m1 = withSuspect(attempt);
     m1.hear(new Rumour("m2", 1, Health.ALIVE));
     for (int i = 0; i < m1.suspicionPeriods(); i++) {
-      runPeriod(m1, unused -> true);
+      runPeriod(m1, _ -> true);
       TIMER_NOT_STOPPED.expect("m1's belief about m2", Health.ALIVE, m1.about("m2").health());
     }
     m1.hear(new Rumour("m2", 1, Health.SUSPECT));
@@ -155,7 +154,7 @@ final class ProbeExamples {
     m1.hear(new Rumour("m2", 0, Health.SUSPECT));
     for (int age = 1; age <= m1.suspicionPeriods() / 2; age++) {
       // An unanswered ping would justify a new suspicion right after the refutation.
-      runPeriod(m1, unused -> true);
+      runPeriod(m1, _ -> true);
       requireTime(m1, EARLY_DEATH, age);
     }
     return m1;

@@ -160,7 +160,7 @@ final class QuorumWeek {
       Optional<Versioned> newest =
           responses.stream()
               .reduce((x, y) -> x.isNewerThan(y) ? x : y)
-              .filter(unused -> responses.size() > 1);
+              .filter(_ -> responses.size() > 1);
       writes = 0;
       Optional<Versioned> result = coordinator.get(key);
       narrate("get " + key, describe(result), key);
@@ -343,7 +343,7 @@ final class QuorumWeek {
                         // The timestamps are not monotonic, to simulate clock skew.
                         100 * (time + random.nextInt(8)) + time))
                 .toList(),
-        (unused, plan, story) -> play(harnesses(attempt, story), plan, story));
+        (_, plan, story) -> play(harnesses(attempt, story), plan, story));
   }
 
   private static void play(List<CoordinatorHarness> harnesses, List<Action> plan, Story story) {

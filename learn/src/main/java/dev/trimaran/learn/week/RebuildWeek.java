@@ -219,7 +219,7 @@ final class RebuildWeek {
       sold()
           .forEach(name ->
               requireNonNull(database.tables.get(name))
-                  .replaceAll((unused, count) -> count + INJECTED_ERROR));
+                  .replaceAll((_, count) -> count + INJECTED_ERROR));
       rebuilds++;
       readFirstPage = false;
       halfBuiltAtRebuild = sold().size() > 1;

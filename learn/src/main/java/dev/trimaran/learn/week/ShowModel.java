@@ -31,9 +31,9 @@ record ShowModel(List<ShowEvent> history) {
   long sold() {
     long sold = 0;
     for (ShowEvent event : history) {
-      if (event instanceof ShowEvent.Reserved(var unused, int seats)) {
+      if (event instanceof ShowEvent.Reserved(var _, int seats)) {
         sold += seats;
-      } else if (event instanceof ShowEvent.Cancelled(var unused, int seats)) {
+      } else if (event instanceof ShowEvent.Cancelled(var _, int seats)) {
         sold -= seats;
       }
     }
@@ -82,8 +82,8 @@ record ShowModel(List<ShowEvent> history) {
     String minimum = "the number of seats must be at least 1";
     return switch (command) {
       case Open(int seats) -> seats < 1 ? minimum : "the sale is not open yet";
-      case Reserve(String id, var unused) when seatsOf(id) > 0 -> reservation(id);
-      case Reserve(var unused, int seats) -> seats < 1 ? minimum : occupancy;
+      case Reserve(String id, var _) when seatsOf(id) > 0 -> reservation(id);
+      case Reserve(var _, int seats) -> seats < 1 ? minimum : occupancy;
       case Cancel(String id) -> reservation(id);
       case Resize(int seats) when seats == seats() -> "the show already has that size";
       case Resize(int seats) -> seats < 1 ? minimum : occupancy;

@@ -273,7 +273,7 @@ final class StoreWeek {
       String view = "the list that " + call + " returned, after the next append";
       try {
         COPIES.expect(view, before, ids(result));
-      } catch (ConcurrentModificationException ignored) {
+      } catch (ConcurrentModificationException _) {
         throw new Violation(
             COPIES, view + ": expected " + before + ", got a ConcurrentModificationException");
       }
@@ -313,7 +313,7 @@ final class StoreWeek {
       boolean acknowledged = false;
       try {
         acknowledged = send(request) instanceof AppendOutcome.Appended;
-      } catch (Outage ignored) {
+      } catch (Outage _) {
         // The client receives no reply, and does not know whether the events were stored.
       }
       boolean swallowed = acknowledged && callsUntilCrash == 0;
@@ -467,7 +467,7 @@ final class StoreWeek {
                         random.nextInt(1000)))
                 .limit(20)
                 .toList(),
-        (unused, plan, story) -> {
+        (_, plan, story) -> {
           var run = new Run(attempt, story);
           for (Action action : plan) {
             act(run, action);

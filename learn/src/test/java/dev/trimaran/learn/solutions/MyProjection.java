@@ -31,8 +31,8 @@ public final class MyProjection implements SeatProjection {
     switch (recorded.event()) {
       case ShowEvent.Opened(int seats) -> size = seats;
       case ShowEvent.Resized(int seats) -> size = seats;
-      case ShowEvent.Reserved(var unused, int seats) -> sold += seats;
-      case ShowEvent.Cancelled(var unused, int seats) -> sold -= seats;
+      case ShowEvent.Reserved(var _, int seats) -> sold += seats;
+      case ShowEvent.Cancelled(var _, int seats) -> sold -= seats;
     }
     var progress = new Tables.Put("progress", "checkpoint", recorded.position());
     tables.commit(

@@ -53,9 +53,9 @@ public final class MyReadSide implements ReadSide {
     String table = "sold" + generation;
     Map<String, Long> deltas = new TreeMap<>();
     for (Recorded recorded : page) {
-      if (recorded.event() instanceof ShowEvent.Reserved(var unused, int seats)) {
+      if (recorded.event() instanceof ShowEvent.Reserved(var _, int seats)) {
         deltas.merge(recorded.show(), (long) seats, Long::sum);
-      } else if (recorded.event() instanceof ShowEvent.Cancelled(var unused, int seats)) {
+      } else if (recorded.event() instanceof ShowEvent.Cancelled(var _, int seats)) {
         deltas.merge(recorded.show(), (long) -seats, Long::sum);
       }
     }

@@ -49,7 +49,7 @@ record AcknowledgingConsumer(
           hasGroup = true;
         }
         consume(stub);
-      } catch (StatusException | TimeoutException ignored) {
+      } catch (StatusException | TimeoutException _) {
         // The node is down or is not the leader.
       } finally {
         channel.shutdownNow();
@@ -69,7 +69,7 @@ record AcknowledgingConsumer(
                     .setStart(Empty.getDefaultInstance()))
             .setSettings(GroupSettings.DEFAULT);
     try {
-      var unused =
+      var _ =
           stub.withDeadlineAfter(SILENCE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
               .create(CreateReq.newBuilder().setOptions(options).build());
     } catch (StatusException e) {

@@ -35,7 +35,7 @@ record DemoReport(Path cluster, Map<String, RecordedLoad> loads) {
     var report = Map.of("atMs", Instant.now().toEpochMilli(), "systems", systems);
     try {
       WritableDirectory.writeReport(cluster.resolve(FILE), Json.write(report));
-    } catch (IOException ignored) {
+    } catch (IOException _) {
       // The dashboard labels the previous report with its age.
     }
   }

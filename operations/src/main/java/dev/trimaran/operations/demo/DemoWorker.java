@@ -22,7 +22,7 @@ record DemoWorker(String name, Trimaran trimaran) {
   /** Works until the thread is interrupted. */
   void run() throws InterruptedException {
     while (true) {
-      try (Registration ignored =
+      try (Registration _ =
           map("workers").register(name, json("host", name + ".example.com", "port", 8080))) {
         map("config").putIfAbsent("checkout", json("currency", "EUR", "freeShippingFrom", 100));
         map("config").putIfAbsent("features", json("giftCards", true, "newSearch", false));

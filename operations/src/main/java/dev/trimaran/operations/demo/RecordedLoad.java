@@ -66,7 +66,7 @@ final class RecordedLoad {
         check(checks % CHECKS_PER_FULL_CHECK == 0 || currentErrors != knownErrors);
         knownErrors = currentErrors;
         checks++;
-      } catch (RuntimeException ignored) {
+      } catch (RuntimeException _) {
         // The system is unavailable, so the same check is tried again.
       }
     }
@@ -76,7 +76,7 @@ final class RecordedLoad {
     try {
       target.write(number);
       recordOutcome(number, true);
-    } catch (RuntimeException ignored) {
+    } catch (RuntimeException _) {
       recordOutcome(number, false); // The outcome is unknown, so the write is not checked later.
     }
   }

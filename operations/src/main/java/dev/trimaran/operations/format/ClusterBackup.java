@@ -82,8 +82,8 @@ public final class ClusterBackup {
   /** Returns the files that a backup with the given contents consists of. */
   static List<String> names(long number, BackupManifest.Contents contents, int eventParts) {
     List<String> names = new ArrayList<>();
-    contents.cacheKeys().ifPresent(unused -> names.add(cacheName(number)));
-    contents.store().ifPresent(unused -> names.add(storeName(number)));
+    contents.cacheKeys().ifPresent(_ -> names.add(cacheName(number)));
+    contents.store().ifPresent(_ -> names.add(storeName(number)));
     for (int part = 1; part <= eventParts; part++) {
       names.add(EVENT_LOG + "/" + Backup.name(part));
     }
@@ -104,15 +104,12 @@ public final class ClusterBackup {
     return manifest
         .contents()
         .cacheKeys()
-        .map(unused -> directory.resolve(cacheName(manifest.number())));
+        .map(_ -> directory.resolve(cacheName(manifest.number())));
   }
 
   /** Returns the key-value store's file, if the backup includes that store. */
   public Optional<Path> store() {
-    return manifest
-        .contents()
-        .store()
-        .map(unused -> directory.resolve(storeName(manifest.number())));
+    return manifest.contents().store().map(_ -> directory.resolve(storeName(manifest.number())));
   }
 
   /** Opens the event log, which is empty if the backup contains no events. */

@@ -202,7 +202,7 @@ public final class ClusterBackupWriter implements AutoCloseable {
       Files.copy(source, Channels.newOutputStream(out));
       out.force(true);
     }
-    if (!ClusterBackup.checksum(target, unused -> {}).equals(owner.checksums().get(name))) {
+    if (!ClusterBackup.checksum(target, _ -> {}).equals(owner.checksums().get(name))) {
       throw ClusterBackup.damaged(source, "it is truncated or corrupt");
     }
   }

@@ -57,7 +57,7 @@ public final class LocalCluster {
     } else {
       options.security().requireNeverSecured(cluster);
     }
-    try (FileChannel ignored = cluster.lock()) {
+    try (FileChannel _ = cluster.lock()) {
       return new ClusterStart(cluster, options, progress).run(confirmation);
     }
   }
@@ -112,7 +112,7 @@ public final class LocalCluster {
 
   /** Kills all processes of the cluster and deletes its directory. */
   public void destroy() throws IOException, InterruptedException {
-    try (FileChannel ignored = cluster.lockFaults()) {
+    try (FileChannel _ = cluster.lockFaults()) {
       List<Member> members = cluster.layout().map(Layout::members).orElse(List.of());
       cluster.deleteLayout(); // A fault command waiting for the lock then finds no cluster.
       for (Member member : members) {

@@ -99,7 +99,7 @@ public final class LocalMembers {
           "n1 runs a standalone cache, and must be restarted before other nodes can share it",
           "grow the cluster with trimaran up --nodes 2, which does that");
     }
-    try (FileChannel ignored = cluster.lock()) {
+    try (FileChannel _ = cluster.lock()) {
       return addLocked(client, request, ServerFlags.NONE);
     }
   }

@@ -36,7 +36,7 @@ public final class LocalRing {
   /** Returns the ring in a directory, or empty if the directory contains no cache cluster. */
   public static Optional<LocalRing> in(Path directory) {
     WritableDirectory cluster = new WritableDirectory(directory);
-    return cluster.layout().filter(Layout::hasRing).map(ignored -> new LocalRing(cluster));
+    return cluster.layout().filter(Layout::hasRing).map(_ -> new LocalRing(cluster));
   }
 
   /** Returns the nodes whose numbers are available to {@code ring add}. */
@@ -103,8 +103,8 @@ public final class LocalRing {
   public Runnable start(String name, List<String> serverFlags) throws IOException {
     ServerFlags.requireFlags(serverFlags, "put server flags after --");
     ServerFlags given = ServerFlags.parse(serverFlags);
-    cluster.credentials().ifPresent(ignored -> LocalSecurity.requireNoReservedFlag(given.words()));
-    try (FileChannel ignored = cluster.lock()) {
+    cluster.credentials().ifPresent(_ -> LocalSecurity.requireNoReservedFlag(given.words()));
+    try (FileChannel _ = cluster.lock()) {
       Layout before = cluster.requireLayout();
       int number = Integer.parseInt(name.substring(1));
       Layout layout =

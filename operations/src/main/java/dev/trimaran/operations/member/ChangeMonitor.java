@@ -63,7 +63,7 @@ public final class ChangeMonitor {
       return Retry.every(POLL_INTERVAL)
           .within(grace)
           .until(() -> Listings.withId(client.list(false), id).getReachable());
-    } catch (TrimaranException ignored) {
+    } catch (TrimaranException _) {
       return false; // The change is recorded, so the command has succeeded regardless.
     }
   }

@@ -39,13 +39,13 @@ class ClusterBackupTest {
 
   private ClusterBackup backUp(long events) throws IOException {
     try (ClusterBackupWriter writer = ClusterBackupWriter.open(directory)) {
-      return writer.finish(Instant.EPOCH, write(writer, events), unused -> {});
+      return writer.finish(Instant.EPOCH, write(writer, events), _ -> {});
     }
   }
 
   private void assertValid(long events) throws IOException {
     ClusterBackup backup = ClusterBackup.open(directory);
-    backup.verify(unused -> {});
+    backup.verify(_ -> {});
     assertThat(backup.store().orElseThrow()).hasContent("store " + events);
     assertThat(backup.cache().orElseThrow()).hasContent("cache " + events);
     assertThat(backup.events().isComplete()).isTrue();
@@ -56,7 +56,7 @@ class ClusterBackupTest {
     try (ClusterBackupWriter writer = ClusterBackupWriter.open(directory)) {
       var copied =
           new Contents(Optional.empty(), Optional.empty(), write(writer, events).eventPosition());
-      return writer.finish(Instant.ofEpochSecond(99), copied, unused -> {});
+      return writer.finish(Instant.ofEpochSecond(99), copied, _ -> {});
     }
   }
 
@@ -64,7 +64,7 @@ class ClusterBackupTest {
   void aSystemThatWasNotCopiedKeepsItsPreviousFileUnlessThatIsCorrupt() throws IOException {
     backUp(1);
     ClusterBackup backup = backUpOnlyEvents(2);
-    ClusterBackup.open(directory).verify(unused -> {});
+    ClusterBackup.open(directory).verify(_ -> {});
     assertThat(backup.cache().orElseThrow()).hasContent("cache 1");
     assertThat(backup.store().orElseThrow()).hasContent("store 1");
     assertThat(backup.events().nextPosition()).isEqualTo(2);
@@ -116,7 +116,7 @@ class ClusterBackupTest {
   }
 
   private void assertRejected(String name) {
-    assertThatThrownBy(() -> ClusterBackup.open(directory).verify(unused -> {}))
+    assertThatThrownBy(() -> ClusterBackup.open(directory).verify(_ -> {}))
         .isInstanceOf(BadBackupException.class)
         .hasMessageContaining(Path.of(name).toString());
   }
@@ -150,7 +150,7 @@ class ClusterBackupTest {
 
   @Test
   void aDirectoryThatIsInUseOrHasOtherFilesIsRejected() throws IOException {
-    try (var unused = ClusterBackupWriter.open(directory)) {
+    try (var _ = ClusterBackupWriter.open(directory)) {
       assertThatThrownBy(() -> backUp(1)).hasMessageContaining("another backup is writing");
     }
     Files.writeString(directory.resolve("notes.txt"), "");

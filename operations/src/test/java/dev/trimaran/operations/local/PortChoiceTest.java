@@ -28,7 +28,7 @@ class PortChoiceTest {
 
   @Test
   void noFreePortIsAnError() {
-    assertThatThrownBy(() -> PortChoice.choose(3, 2379, ignored -> false))
+    assertThatThrownBy(() -> PortChoice.choose(3, 2379, _ -> false))
         .hasMessageContaining("no free ports");
   }
 }

@@ -201,7 +201,7 @@ final class ExactValues extends SimpleModule {
         String failure) {
       return PlainTypes.concreteTypes(base.getRawClass())
           .filter(candidate -> candidate.getSimpleName().equals(kind))
-          .reduce((unused, last) -> last)
+          .reduce((_, last) -> last)
           .map(candidate -> context.constructSpecializedType(base, candidate))
           .orElse(null);
     }

@@ -76,7 +76,7 @@ final class StoredFields extends SimpleModule {
   private List<BeanPropertyDefinition> beanProperties(Class<?> owner) {
     return beans.computeIfAbsent(
         owner,
-        unused -> {
+        _ -> {
           JavaType type = base.constructType(owner);
           ClassIntrospector classes = base.serializationConfig().classIntrospectorInstance();
           return classes

@@ -394,7 +394,7 @@ public final class CertificateDirectory {
       try (FileChannel channel =
               FileChannel.open(
                   directory.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-          FileLock unused = channel.lock()) {
+          FileLock _ = channel.lock()) {
         return change.run();
       }
     }

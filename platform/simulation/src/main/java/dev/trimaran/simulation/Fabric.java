@@ -126,7 +126,7 @@ final class Fabric {
   /** Records that {@code reporter} rejects the node {@code removed} from now on. */
   void reject(SimulatedNode reporter, NodeId removed) {
     boolean isFirst = !rejections.containsKey(removed);
-    rejections.computeIfAbsent(removed, unused -> new TreeMap<>()).put(reporter.id, reporter);
+    rejections.computeIfAbsent(removed, _ -> new TreeMap<>()).put(reporter.id, reporter);
     SimulatedNode node = nodes.get(removed);
     if (isFirst && node != null && node.incarnation != null) {
       redial(node.incarnation);

@@ -59,7 +59,7 @@ final class FailureReport {
 
   /** Describes a failed run whose faults the user has selected. */
   static AssertionError withoutShrinking(ScenarioRun failed) {
-    var report = new FailureReport(failed, unused -> {}, new Limits(0, Duration.ZERO, 0));
+    var report = new FailureReport(failed, _ -> {}, new Limits(0, Duration.ZERO, 0));
     return new AssertionError(failed.summary() + report.list("Selected faults:"), failed.failure());
   }
 

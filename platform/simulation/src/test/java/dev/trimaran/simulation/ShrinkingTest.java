@@ -35,7 +35,7 @@ class ShrinkingTest {
     for (int i = 1; i <= 20; i++) {
       int round = i;
       // Like a client, this loop consumes more or fewer random numbers when faults are removed.
-      rounds.forEach(unused -> random.nextLong());
+      rounds.forEach(_ -> random.nextLong());
       simulation.run(Duration.ofMillis(simulation.faults().draw(() -> random.nextInt(100))));
       simulation
           .faults()
@@ -79,10 +79,9 @@ class ShrinkingTest {
   @Test
   void invalidPropertiesAreRejected() {
     System.setProperty("sim.faults", "none");
-    assertThatThrownBy(() -> SeedRunner.once(1, unused -> {}))
-        .hasMessageContaining("needs -Dsim.seed");
+    assertThatThrownBy(() -> SeedRunner.once(1, _ -> {})).hasMessageContaining("needs -Dsim.seed");
     System.setProperty("sim.faults", "4-15");
-    assertThatThrownBy(() -> SeedRunner.once(1, unused -> {})).hasMessageContaining("such as 3,7");
+    assertThatThrownBy(() -> SeedRunner.once(1, _ -> {})).hasMessageContaining("such as 3,7");
     System.setProperty("sim.seed", "5");
     System.setProperty("sim.faults", "21");
     assertThatThrownBy(() -> SeedRunner.once(5, this::needsTwoFaults))

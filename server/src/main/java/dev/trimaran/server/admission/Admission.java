@@ -110,7 +110,7 @@ public final class Admission {
     }
     pool.add(bytes);
     channel.pipeline().addFirst(connection);
-    channel.closeFuture().addListener(unused -> closed(connection, bytes));
+    channel.closeFuture().addListener(_ -> closed(connection, bytes));
     return true;
   }
 

@@ -186,8 +186,7 @@ final class GrpcRequest implements IncomingMessage.Receiver, Holder {
         || (PREFIX_BYTES + length >= MERGED_BYTES && Math.min(smallChunks, unparsed.get()) > 1)
         || (type.isBidirectional() && !transport.tryStartExchange(stream))) {
       isWaiting = true;
-      var unused =
-          transport.connection().loop().schedule(this::resume, retryMs, TimeUnit.MILLISECONDS);
+      var _ = transport.connection().loop().schedule(this::resume, retryMs, TimeUnit.MILLISECONDS);
       retryMs = Math.min(MAX_RETRY_MS, retryMs + retryMs / 2 + 1);
     } else if (!type.isBidirectional() && !tryTakeTurn()) {
       isWaiting = true;

@@ -352,7 +352,7 @@ public final class Http2Admission extends Http2FrameListenerDecorator {
       if (message instanceof ByteBufHolder frame) {
         int bytes = frame.content().capacity();
         connection().replyQueued(bytes);
-        promise.addListener(unused -> connection().replySent(bytes));
+        promise.addListener(_ -> connection().replySent(bytes));
       }
       ctx.write(message, promise);
     }

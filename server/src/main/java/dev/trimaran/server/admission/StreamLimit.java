@@ -80,7 +80,7 @@ public final class StreamLimit {
   private void scheduleAging() {
     if (!isAging && streams[0] + streams[1] > 0) {
       isAging = true;
-      var unused = context.executor().schedule(this::age, PERIOD_MS, TimeUnit.MILLISECONDS);
+      var _ = context.executor().schedule(this::age, PERIOD_MS, TimeUnit.MILLISECONDS);
     }
   }
 

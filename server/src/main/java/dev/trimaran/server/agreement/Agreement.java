@@ -177,7 +177,7 @@ public final class Agreement implements AutoCloseable {
 
   private String reasonToWait(Verdict verdict) throws IOException {
     return switch (verdict) {
-      case Verdict.Serve ignored -> "";
+      case Verdict.Serve _ -> "";
       case Verdict.Wait(String reason) -> reason;
       // A new member keeps running, so that 'trimaran member add' can show the reason.
       case Verdict.Stop(String reason)
@@ -236,7 +236,7 @@ public final class Agreement implements AutoCloseable {
               answers, new Verdict.Stop(difference + ". " + setting.remedy()), false, true, true);
         }
         case Verdict.Wait wait -> verdict = wait;
-        case Verdict.Serve ignored ->
+        case Verdict.Serve _ ->
             check
                 .anyDifference()
                 .ifPresent(text -> warnOnce(text + "; give all members the same value"));

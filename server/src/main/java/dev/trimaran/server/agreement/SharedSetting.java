@@ -91,9 +91,9 @@ record SharedSetting(Setting setting, Rule rule, String value) {
   private static String retention(ServerConfig config) {
     return switch (config.store().retention()) {
       case HistoryRetention.Bounded(var period) -> "at most " + period.duration().toSeconds() + "s";
-      case HistoryRetention.All ignored -> "0";
-      case HistoryRetention.ClusterDefault ignored -> "0"; // As release 0.8.0 reports it.
-      case HistoryRetention.WithinQuota ignored -> "0 in the mode bounded";
+      case HistoryRetention.All _ -> "0";
+      case HistoryRetention.ClusterDefault _ -> "0"; // As release 0.8.0 reports it.
+      case HistoryRetention.WithinQuota _ -> "0 in the mode bounded";
       case HistoryRetention.Revisions(long count) -> count + " revisions";
       case HistoryRetention.Period(Duration period) -> period.toSeconds() + "s";
     };

@@ -82,10 +82,9 @@ public final class CacheServer implements AutoCloseable {
     this.tls = tls;
     this.node = node;
     this.table = table;
-    var unusedNode =
-        node.stopped().whenComplete((result, fault) -> onNodeStopped(fault, isOnlyRole));
+    var _ = node.stopped().whenComplete((result, fault) -> onNodeStopped(fault, isOnlyRole));
     if (table != null) {
-      var unusedTable =
+      var _ =
           table
               .stopped()
               .whenComplete((result, fault) -> {

@@ -52,7 +52,7 @@ final class RaftTable implements TableGroup, AutoCloseable {
         host.groups().start(host.cacheTableConfig(rules), new TableMachine(this::onTableApplied));
     raft.onRoleChange(view -> roleChanged());
     roleChanged();
-    members.onChange(unused -> proposeDeparture());
+    members.onChange(_ -> proposeDeparture());
     host.memberService().useCacheTable(() -> table);
   }
 
@@ -86,7 +86,7 @@ final class RaftTable implements TableGroup, AutoCloseable {
         || isProposingDeparture.getAndSet(true)) {
       return;
     }
-    var unused =
+    var _ =
         members
             .read()
             .thenCompose(list -> commit(RingMembership.next(list, seen)))
@@ -110,7 +110,7 @@ final class RaftTable implements TableGroup, AutoCloseable {
    */
   CompletableFuture<Void> declareLost(String name) {
     return raft.readIndex()
-        .thenCompose(unused -> {
+        .thenCompose(_ -> {
           NodeEntry node = table.nodes().get(name);
           return commit(
               node == null ? null : new TableCommand.SetState(node.member(), NodeEntry.State.LOST));
@@ -156,13 +156,13 @@ final class RaftTable implements TableGroup, AutoCloseable {
     // The result can be ignored, because the cache proposes a command again if the table does not
     // change.
     if (!isPrematureJoin(command)) {
-      var unused = raft.propose(command);
+      var _ = raft.propose(command);
     }
   }
 
   @Override
   public void proposeRelayed(byte[] command) {
-    var unused = raft.propose(command);
+    var _ = raft.propose(command);
   }
 
   @Override

@@ -87,10 +87,10 @@ record CommandLine(
       switch (kind) {
         case FlagKind.SettingFlag sets ->
             values.put(sets.setting(), new Value(value, new SettingSource.Flag(name)));
-        case FlagKind.Translated ignored ->
+        case FlagKind.Translated _ ->
             translated.put(name, new Value(value, new SettingSource.Flag(name)));
-        case FlagKind.ConfigFileFlag ignored -> file = value;
-        case FlagKind.Ignored unused -> ignored.add("--" + name);
+        case FlagKind.ConfigFileFlag _ -> file = value;
+        case FlagKind.Ignored _ -> ignored.add("--" + name);
         case FlagKind.Unsupported unsupported -> reject("--" + name, unsupported, value);
       }
     }

@@ -235,7 +235,7 @@ public final class ConfigReader {
             Setting.CLUSTER_INITIAL, part);
       }
       members
-          .computeIfAbsent(part.substring(0, equals).strip(), unused -> new ArrayList<>())
+          .computeIfAbsent(part.substring(0, equals).strip(), _ -> new ArrayList<>())
           .add(
               HostPort.parse(
                   settings.sourceName(Setting.CLUSTER_INITIAL), part.substring(equals + 1)));

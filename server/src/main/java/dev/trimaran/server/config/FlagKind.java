@@ -31,7 +31,7 @@ sealed interface FlagKind {
     return switch (this) {
       case SettingFlag sets -> sets.setting().isSwitch();
       case Translated translated -> translated.isSwitch();
-      case ConfigFileFlag ignored -> false;
+      case ConfigFileFlag _ -> false;
       case Ignored ignored -> ignored.isSwitch();
       case Unsupported unsupported -> unsupported.isSwitch();
     };

@@ -176,10 +176,10 @@ public record ResolvedSettings(Dialect dialect, Map<Setting, Value> values, List
         case FlagKind.SettingFlag sets ->
             sets.setting()
                 .putOnce(values, new Value(text, new SettingSource.Environment(variable)));
-        case FlagKind.Translated unused ->
+        case FlagKind.Translated _ ->
             translated.put(flag, new Value(text, new SettingSource.Environment(variable)));
-        case FlagKind.ConfigFileFlag unused -> {}
-        case FlagKind.Ignored unused -> ignored.add(variable);
+        case FlagKind.ConfigFileFlag _ -> {}
+        case FlagKind.Ignored _ -> ignored.add(variable);
         case FlagKind.Unsupported unsupported -> CommandLine.reject(variable, unsupported, text);
       }
     });
@@ -212,9 +212,9 @@ public record ResolvedSettings(Dialect dialect, Map<Setting, Value> values, List
   String sourceName(Setting setting) {
     SettingSource origin = value(setting).origin();
     return switch (origin) {
-      case SettingSource.Default ignored -> "--" + dialect.flagOf(setting);
-      case SettingSource.Flag ignored -> value(setting).sourceName();
-      case SettingSource.Environment ignored -> value(setting).sourceName();
+      case SettingSource.Default _ -> "--" + dialect.flagOf(setting);
+      case SettingSource.Flag _ -> value(setting).sourceName();
+      case SettingSource.Environment _ -> value(setting).sourceName();
       case SettingSource.File file -> setting.key() + " in " + file.path();
     };
   }

@@ -210,7 +210,7 @@ final class SecurityConfigReader {
     if (identity.isEmpty() && authorities.isPresent()) {
       throw incomplete(certificate, key);
     }
-    return identity.map(unused ->
+    return identity.map(_ ->
         new TlsConfig(
             identity,
             Optional.empty(),

@@ -68,20 +68,20 @@ public final class Usage {
           switch (meaning) {
             case FlagKind.SettingFlag(Setting setting) ->
                 sections
-                    .computeIfAbsent(heading(setting), unused -> new StringBuilder())
+                    .computeIfAbsent(heading(setting), _ -> new StringBuilder())
                     .append(entry(flag, describe(dialect, flag, setting)));
             case FlagKind.Translated translated ->
                 sections
-                    .computeIfAbsent(heading(translated.topic()), unused -> new StringBuilder())
+                    .computeIfAbsent(heading(translated.topic()), _ -> new StringBuilder())
                     .append(entry(flag, translated.description()));
-            case FlagKind.ConfigFileFlag ignored ->
+            case FlagKind.ConfigFileFlag _ ->
                 general.append(
                     entry(
                         flag,
                         "Configuration file to read. The format is TOML, or JSON if the file name"
                             + " ends in .json."));
-            case FlagKind.Ignored ignored -> {}
-            case FlagKind.Unsupported ignored -> {}
+            case FlagKind.Ignored _ -> {}
+            case FlagKind.Unsupported _ -> {}
           }
         });
     general.append(

@@ -13,8 +13,8 @@ public record Value(String text, SettingSource origin) {
     return switch (origin) {
       case SettingSource.Flag flag -> "--" + flag.name();
       case SettingSource.Environment variable -> variable.variable();
-      case SettingSource.File ignored -> origin.toString();
-      case SettingSource.Default ignored -> origin.toString();
+      case SettingSource.File _ -> origin.toString();
+      case SettingSource.Default _ -> origin.toString();
     };
   }
 }

@@ -29,8 +29,7 @@ final class CacheClient {
   CacheClient(CacheServer cache, Optional<String> password) {
     this.cache = cache;
     this.password = password;
-    var unused =
-        cache.stopped().whenComplete((result, failure) -> idle.forEach(CacheConnection::close));
+    var _ = cache.stopped().whenComplete((result, failure) -> idle.forEach(CacheConnection::close));
   }
 
   /**

@@ -96,7 +96,7 @@ final class Collector {
         .forEach(source -> source.isRetired = !source.address.equals(addresses.get(source.name)));
     byName.values().removeIf(source -> source.isRetired);
     addresses.forEach(
-        (name, address) -> byName.computeIfAbsent(name, unused -> new Source(name, address)));
+        (name, address) -> byName.computeIfAbsent(name, _ -> new Source(name, address)));
     return List.copyOf(byName.values());
   }
 

@@ -68,7 +68,7 @@ final class DashboardNodes {
     if (membership != null && System.nanoTime() - refreshedNanos >= REFRESH_INTERVAL_NANOS) {
       refreshedNanos = System.nanoTime();
       List<ClusterMember> all = membership.list().members();
-      var unused = membership.status().thenAccept(statuses -> update(all, statuses));
+      var _ = membership.status().thenAccept(statuses -> update(all, statuses));
     }
   }
 

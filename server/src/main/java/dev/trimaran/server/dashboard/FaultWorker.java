@@ -51,7 +51,7 @@ final class FaultWorker implements AutoCloseable {
       if (shortestDelayMs.get() != CANCELED) {
         ensureStarted();
       }
-    } catch (IOException ignored) {
+    } catch (IOException _) {
       // The first command tries again, and reports the failure.
     } finally {
       lock.unlock();
@@ -115,7 +115,7 @@ final class FaultWorker implements AutoCloseable {
       if (current != null) {
         current.getOutputStream().close();
       }
-    } catch (IOException ignored) {
+    } catch (IOException _) {
       // The process has already exited.
     }
   }

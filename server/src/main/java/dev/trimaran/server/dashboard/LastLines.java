@@ -33,7 +33,7 @@ final class LastLines extends OutputStream {
       return HttpResponse.BodySubscribers.mapping(
           HttpResponse.BodySubscribers.ofByteArrayConsumer(
               part -> part.ifPresent(data -> last.write(data, 0, data.length))),
-          unused -> last.lines());
+          _ -> last.lines());
     };
   }
 

@@ -54,7 +54,7 @@ final class AdminPassword {
   /** Schedules the password check to run once the store is ready. */
   void start() {
     if (!configured(config).isEmpty() || config.requiresPasswordChange()) {
-      var unused = ready.get().thenRunAsync(this::check, task -> Thread.ofVirtual().start(task));
+      var _ = ready.get().thenRunAsync(this::check, task -> Thread.ofVirtual().start(task));
     }
   }
 

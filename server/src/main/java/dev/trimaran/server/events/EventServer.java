@@ -470,7 +470,7 @@ public final class EventServer implements AutoCloseable {
                 : CompletableFuture.runAsync(
                         () -> {},
                         CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS))
-                    .thenCompose(unused -> ready()));
+                    .thenCompose(_ -> ready()));
   }
 
   /**
@@ -481,7 +481,7 @@ public final class EventServer implements AutoCloseable {
     CompletableFuture<Void> events = node.raft().stopped();
     return vault == null
         ? events
-        : CompletableFuture.anyOf(events, vault.stopped()).thenCompose(unused -> events);
+        : CompletableFuture.anyOf(events, vault.stopped()).thenCompose(_ -> events);
   }
 
   /** Fails readiness checks, and stops accepting calls. */

@@ -94,7 +94,7 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> {
   }
 
   void abortAfter(Duration timeout) {
-    var unused =
+    var _ =
         ended
             .orTimeout(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS)
             .exceptionally(failure -> {

@@ -30,7 +30,7 @@ public record ContainerMemory(long limitBytes, boolean hasDefaultHeap) {
   /** Returns the flag for the heap size, if the launcher has started this process to ask for it. */
   public static Optional<String> requestedFlag(Set<Role> roles) {
     return current()
-        .filter(unused -> "print".equals(System.getProperty(HEAP_PROPERTY)))
+        .filter(_ -> "print".equals(System.getProperty(HEAP_PROPERTY)))
         .map(container -> "-Xmx" + (container.defaultHeapBytes(roles) >> 20) + "m");
   }
 

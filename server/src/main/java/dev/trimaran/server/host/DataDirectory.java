@@ -64,7 +64,7 @@ public final class DataDirectory {
    * file, and removes the files of any earlier attempt.
    */
   public static void beginRestore(Path directory) throws IOException {
-    try (FileDisk unused = FileDisk.open(directory, "restore")) {
+    try (FileDisk _ = FileDisk.open(directory, "restore")) {
       requireRestorable(directory);
       Files.write(directory.resolve(MARKER_FILE), new byte[0]);
       DurableFiles.syncDirectory(directory);

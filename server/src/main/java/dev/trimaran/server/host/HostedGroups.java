@@ -70,14 +70,14 @@ public final class HostedGroups {
     }
     if (config.roles().contains(Role.EVENTS)) {
       ids.add(EVENTS);
-      config.events().masterKeys().ifPresent(unused -> ids.add(SUBJECT_KEYS));
+      config.events().masterKeys().ifPresent(_ -> ids.add(SUBJECT_KEYS));
     }
     if (config.cache().ring().filter(ring -> ring.node().facts().voter()).isPresent()) {
       ids.add(CACHE_TABLE);
     }
     Set<Long> admitted = new TreeSet<>();
     for (long group : NAMES.keySet()) {
-      StoredGroups.owner(disk, group).ifPresent(unused -> withFiles.add(group));
+      StoredGroups.owner(disk, group).ifPresent(_ -> withFiles.add(group));
       var files = new StorageIdentity(identity.clusterId(), group, identity.self());
       if (StoredGroups.participates(disk, files)) {
         admitted.add(group);

@@ -365,7 +365,7 @@ public final class RaftHost implements AutoCloseable {
   public CompletableFuture<Void> ended() {
     CompletableFuture<Void> ended = members().removed().thenRun(keeper::markRemoved);
     for (CompletableFuture<Void> cause : List.of(members().stopped(), agreement.rejected())) {
-      var unused =
+      var _ =
           cause.exceptionally(failure -> {
             ended.completeExceptionally(failure);
             return null;

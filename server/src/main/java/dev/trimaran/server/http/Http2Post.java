@@ -142,7 +142,7 @@ final class Http2Post implements HttpPostHandler.ResponseStream {
 
   @Override
   public void onDone(Runnable callback) {
-    var unused = done.thenRun(callback);
+    var _ = done.thenRun(callback);
   }
 
   private final class Upload implements RequestBody.Listener {

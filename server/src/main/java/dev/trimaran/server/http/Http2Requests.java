@@ -164,7 +164,7 @@ final class Http2Requests extends Http2FrameListenerDecorator {
             ctx.executor().execute(task);
           }
         };
-    var unused =
+    var _ =
         RouteHandler.answer(
                 routes,
                 method.toString(),
@@ -216,7 +216,7 @@ final class Http2Requests extends Http2FrameListenerDecorator {
     ChannelFuture written =
         encoder
             .writeData(ctx, id, response.content(), 0, true, ctx.newPromise())
-            .addListener(unused -> client.replySent(bytes));
+            .addListener(_ -> client.replySent(bytes));
     // Flush the connection handler, because flushing only the context would leave the data queued
     // in the HTTP/2 flow controller.
     connection.flush(ctx);

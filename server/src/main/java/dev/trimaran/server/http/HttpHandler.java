@@ -56,7 +56,7 @@ abstract class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
       ctx.close(); // The client would take an error for the response to an earlier request.
     } else {
       boolean head = request.method().equals(HttpMethod.HEAD);
-      var unused = write(ctx, malformedRequestReply(decoded.cause()), head, false);
+      var _ = write(ctx, malformedRequestReply(decoded.cause()), head, false);
     }
   }
 
@@ -72,7 +72,7 @@ abstract class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
     backpressure.requestStarted(ctx, isLongLived);
     last =
         last.thenCompose(
-                unused -> {
+                _ -> {
                   CompletionStage<Void> written =
                       ctx.channel().isActive()
                           ? response.get()
@@ -107,7 +107,7 @@ abstract class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
     return new ChannelOutboundHandlerAdapter() {
       @Override
       public void close(ChannelHandlerContext ctx, ChannelPromise promise) {
-        var unused = last.whenComplete((result, failure) -> ctx.close(promise));
+        var _ = last.whenComplete((result, failure) -> ctx.close(promise));
       }
     };
   }
@@ -125,10 +125,9 @@ abstract class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
   private static HttpReply malformedRequestReply(Throwable cause) {
     return switch (cause) {
       case RequestAdmission.Rejection rejection -> rejection.reply;
-      case TooLongHttpLineException ignored ->
-          HttpReply.text(414, "the request line is too long\n");
-      case TooLongHttpHeaderException ignored -> HttpReply.text(431, "the headers are too long\n");
-      case TooLongFrameException ignored -> TOO_LONG;
+      case TooLongHttpLineException _ -> HttpReply.text(414, "the request line is too long\n");
+      case TooLongHttpHeaderException _ -> HttpReply.text(431, "the headers are too long\n");
+      case TooLongFrameException _ -> TOO_LONG;
       default -> HttpReply.text(400, "malformed HTTP/1.1 request\n");
     };
   }
@@ -152,7 +151,7 @@ abstract class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> 
       return ctx.writeAndFlush(response);
     }
     response.headers().set(CONNECTION, HttpHeaderValues.CLOSE);
-    return ctx.writeAndFlush(response).addListener(unused -> ctx.close());
+    return ctx.writeAndFlush(response).addListener(_ -> ctx.close());
   }
 
   /**

@@ -115,7 +115,7 @@ public final class HttpPort implements AutoCloseable {
    */
   public void drain() {
     unbind();
-    connections.newCloseFuture().addListener(unused -> stopLoop());
+    connections.newCloseFuture().addListener(_ -> stopLoop());
   }
 
   /** Frees the address and closes all connections. */

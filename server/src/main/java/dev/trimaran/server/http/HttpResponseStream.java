@@ -125,13 +125,13 @@ final class HttpResponseStream implements HttpPostHandler.ResponseStream {
         .execute(() -> {
           beginOnce();
           ChannelFuture written = ctx.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT);
-          finish(keepsConnection ? written : written.addListener(unused -> ctx.close()));
+          finish(keepsConnection ? written : written.addListener(_ -> ctx.close()));
         });
   }
 
   private void finish(ChannelFuture written) {
     complete = true;
-    written.addListener(unused -> done.complete(null));
+    written.addListener(_ -> done.complete(null));
   }
 
   @Override
@@ -147,9 +147,9 @@ final class HttpResponseStream implements HttpPostHandler.ResponseStream {
   @Override
   public void onDone(Runnable callback) {
     ChannelFuture end = ctx.channel().closeFuture();
-    ChannelFutureListener ended = unused -> done.complete(null);
+    ChannelFutureListener ended = _ -> done.complete(null);
     end.addListener(ended);
-    var unused =
+    var _ =
         done.thenRun(() -> {
           // Remove the listener, because listeners would otherwise accumulate on a long-lived
           // connection.

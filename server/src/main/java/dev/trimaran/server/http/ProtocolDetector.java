@@ -89,7 +89,7 @@ final class ProtocolDetector extends ByteToMessageDecoder {
                 limits.firstBytes().toMillis(),
                 TimeUnit.MILLISECONDS);
     // The task would keep the handlers of a closed connection on the heap.
-    ctx.channel().closeFuture().addListener(unused -> timeout.cancel(false));
+    ctx.channel().closeFuture().addListener(_ -> timeout.cancel(false));
   }
 
   /**

@@ -59,7 +59,7 @@ final class RouteHandler extends HttpHandler {
                   bytes -> connection.hasReserve() || memory.tryReserveEssential(bytes),
                   connection.pool(Purpose.SEND_BUFFERS));
           write(ctx, admitted, head, HttpUtil.isKeepAlive(request))
-              .addListener(unused -> {
+              .addListener(_ -> {
                 memory.close();
                 written.complete(null);
               });

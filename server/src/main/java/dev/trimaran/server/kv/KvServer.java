@@ -209,7 +209,7 @@ public final class KvServer implements AutoCloseable {
     var wasEnabled = new AtomicBoolean(reader.auth().isEnabled());
     reader.onAuthChange(state -> {
       if (!wasEnabled.getAndSet(state.isEnabled()) && state.isEnabled()) {
-        var unused = node.takeSnapshot();
+        var _ = node.takeSnapshot();
       }
     });
   }
@@ -229,7 +229,7 @@ public final class KvServer implements AutoCloseable {
     services.add(auth.guard(members.on(MemberAccess.Port.STORE).bindService()));
     services.add(auth.guard(grpcHealth.getHealthService().bindService()));
     grpcHealth.setStatus(SERVICE_NAME_ALL_SERVICES, ServingStatus.NOT_SERVING);
-    var unused =
+    var _ =
         auth.ready()
             .thenRun(() -> grpcHealth.setStatus(SERVICE_NAME_ALL_SERVICES, ServingStatus.SERVING));
     return services;
@@ -316,7 +316,7 @@ public final class KvServer implements AutoCloseable {
                 .addAllPeerURLs(topology.selfSpec().peerUrls())
                 .addAllClientURLs(config.client().advertisedUrls())
                 .build())
-        .thenCompose(unused -> api.auth().ready().applyToEither(node.stopped(), done -> done));
+        .thenCompose(_ -> api.auth().ready().applyToEither(node.stopped(), done -> done));
   }
 
   /** Returns this node's member ID, as shown in response headers and the member list. */

@@ -30,7 +30,7 @@ public final class MemberListings {
   private final Membership membership;
   private final MemberListing header;
   private final PeerUrls peerUrls;
-  private volatile LongFunction<List<String>> clientUrls = unused -> List.of();
+  private volatile LongFunction<List<String>> clientUrls = _ -> List.of();
 
   /** The latest request for the members' progress, which concurrent callers share. */
   private @Nullable CompletableFuture<List<MemberStatus>> progress;

@@ -90,9 +90,7 @@ public final class MemberService extends MembersGrpc.MembersImplBase {
   public void list(ListMembersRequest request, StreamObserver<MemberListing> observer) {
     CompletableFuture<?> current =
         request.getLinearizable() ? membership.read() : completedFuture(null);
-    reply(
-        observer,
-        current.thenCompose(unused -> listings.withProgress(request.getIncludeRemoved())));
+    reply(observer, current.thenCompose(_ -> listings.withProgress(request.getIncludeRemoved())));
   }
 
   @Override
@@ -131,7 +129,7 @@ public final class MemberService extends MembersGrpc.MembersImplBase {
           // For any other state, the member list must reject the request.
           boolean isLearner = member.state() == State.LEARNER;
           return recorded(membership.promote(id), next -> isLearner && next.voters().contains(id))
-              .thenApply(unused -> id);
+              .thenApply(_ -> id);
         });
   }
 
@@ -151,8 +149,8 @@ public final class MemberService extends MembersGrpc.MembersImplBase {
               request.getLost() ? cacheOwners(list, members) : List.of(),
               () ->
                   requireCacheMinimum(list, request.getLost() ? List.of() : members)
-                      .thenCompose(unused -> recorded(membership.remove(ids), areLeaving))
-                      .thenApply(unused -> members.getFirst().id()));
+                      .thenCompose(_ -> recorded(membership.remove(ids), areLeaving))
+                      .thenApply(_ -> members.getFirst().id()));
         },
         change ->
             change.toBuilder()
@@ -201,7 +199,7 @@ public final class MemberService extends MembersGrpc.MembersImplBase {
           NodeId id = find(list, request.getMember()).id();
           return membership
               .update(id, listings.addresses(list, request.getPeerAddressesList()))
-              .thenApply(unused -> id);
+              .thenApply(_ -> id);
         });
   }
 
@@ -306,7 +304,7 @@ public final class MemberService extends MembersGrpc.MembersImplBase {
           }
           return change.get();
         })
-        .thenCompose(id -> declareLost(lost).thenApply(unused -> id));
+        .thenCompose(id -> declareLost(lost).thenApply(_ -> id));
   }
 
   private CompletableFuture<Void> declareLost(List<ClusterMember> lost) {
@@ -341,14 +339,14 @@ public final class MemberService extends MembersGrpc.MembersImplBase {
     reply(
         observer,
         ListReads.beforeChange(membership)
-            .thenComposeAsync(list -> MemberAccess.confirm().thenApply(unused -> list), asCaller)
+            .thenComposeAsync(list -> MemberAccess.confirm().thenApply(_ -> list), asCaller)
             .thenCompose(request)
             .thenApply(listings::afterChange)
             .thenApply(completeReply));
   }
 
   private static <R> void reply(StreamObserver<R> observer, CompletableFuture<R> outcome) {
-    var unused =
+    var _ =
         outcome.whenComplete((result, failure) -> {
           if (failure == null) {
             observer.onNext(result);

@@ -51,7 +51,7 @@ public final class Exposition {
 
   /** Returns the current values of all metrics. */
   public HttpReply scrape() {
-    return render(unused -> true);
+    return render(_ -> true);
   }
 
   /** Like {@link #scrape}, but omits the metrics that name streams, groups or projections. */

@@ -89,7 +89,7 @@ public final class GrpcMetrics extends ServerStreamTracer.Factory implements Mul
             "grpc_service", Objects.requireNonNull(method.getServiceName()),
             "grpc_type", type(method.getType())
           };
-      Arrays.setAll(handled, unused -> new LongAdder());
+      Arrays.setAll(handled, _ -> new LongAdder());
     }
 
     RequestCounts completedCalls() {

@@ -48,7 +48,7 @@ public final class LoopDelays implements MultiCollector, AutoCloseable {
   public void start() {
     lastTickNanos = nanoTime.getAsLong();
     long ms = INTERVAL.toMillis();
-    var unused = timer.scheduleWithFixedDelay(this::tick, ms, ms, TimeUnit.MILLISECONDS);
+    var _ = timer.scheduleWithFixedDelay(this::tick, ms, ms, TimeUnit.MILLISECONDS);
   }
 
   /** Measures the time until {@code loop} runs a task. */
@@ -65,7 +65,7 @@ public final class LoopDelays implements MultiCollector, AutoCloseable {
         role,
         probe ->
             loop.execute(() -> {
-              var unused = loop.schedule(probe, 0, TimeUnit.MILLISECONDS);
+              var _ = loop.schedule(probe, 0, TimeUnit.MILLISECONDS);
             }));
   }
 

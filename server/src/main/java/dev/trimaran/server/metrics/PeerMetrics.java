@@ -28,8 +28,7 @@ public final class PeerMetrics implements Network, MultiCollector {
   }
 
   private void add(NodeId peer) {
-    peers.computeIfAbsent(
-        peer, unused -> new Counts(new LongAdder(), new LongAdder(), new LongAdder()));
+    peers.computeIfAbsent(peer, _ -> new Counts(new LongAdder(), new LongAdder(), new LongAdder()));
   }
 
   @Override

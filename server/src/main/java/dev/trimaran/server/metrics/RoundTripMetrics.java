@@ -49,7 +49,7 @@ public final class RoundTripMetrics implements AutoCloseable, MultiCollector {
   /** Starts probing. */
   public void start() {
     long ms = INTERVAL.toMillis();
-    var unused = timer.scheduleWithFixedDelay(this::probe, 0, ms, TimeUnit.MILLISECONDS);
+    var _ = timer.scheduleWithFixedDelay(this::probe, 0, ms, TimeUnit.MILLISECONDS);
   }
 
   private void probe() {
@@ -58,9 +58,9 @@ public final class RoundTripMetrics implements AutoCloseable, MultiCollector {
     times.keySet().retainAll(members);
     for (NodeId peer : members) {
       if (!peer.equals(view.self())) {
-        var histogram = times.computeIfAbsent(peer, unused -> DurationHistogram.doubling(100, 16));
+        var histogram = times.computeIfAbsent(peer, _ -> DurationHistogram.doubling(100, 16));
         long startNanos = clock.nanoTime();
-        var unused =
+        var _ =
             node.ask(peer, new byte[0], INTERVAL)
                 .thenRun(() -> histogram.add(clock.nanoTime() - startNanos));
       }

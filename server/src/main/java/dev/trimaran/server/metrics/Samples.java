@@ -40,14 +40,14 @@ public final class Samples {
 
   public void gauge(String name, String help, double value, String... labels) {
     gauges
-        .computeIfAbsent(name, unused -> GaugeSnapshot.builder().name(prefix + name).help(help))
+        .computeIfAbsent(name, _ -> GaugeSnapshot.builder().name(prefix + name).help(help))
         .dataPoint(GaugeDataPointSnapshot.builder().labels(Labels.of(labels)).value(value).build());
   }
 
   /** Adds a counter sample. The exported name gets the suffix {@code _total}. */
   public void counter(String name, String help, double value, String... labels) {
     counters
-        .computeIfAbsent(name, unused -> CounterSnapshot.builder().name(prefix + name).help(help))
+        .computeIfAbsent(name, _ -> CounterSnapshot.builder().name(prefix + name).help(help))
         .dataPoint(
             CounterDataPointSnapshot.builder().labels(Labels.of(labels)).value(value).build());
   }
@@ -61,7 +61,7 @@ public final class Samples {
           i < bounds.length ? bounds[i] / 1e6 : Double.POSITIVE_INFINITY, buckets.counts()[i]);
     }
     histograms
-        .computeIfAbsent(name, unused -> HistogramSnapshot.builder().name(prefix + name).help(help))
+        .computeIfAbsent(name, _ -> HistogramSnapshot.builder().name(prefix + name).help(help))
         .dataPoint(
             HistogramDataPointSnapshot.builder()
                 .labels(Labels.of(labels))

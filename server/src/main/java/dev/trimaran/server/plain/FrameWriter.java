@@ -149,7 +149,7 @@ final class FrameWriter {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } finally {
-      ctx.write(out.chunk).addListener(unused -> done(bytes, onWritten));
+      ctx.write(out.chunk).addListener(_ -> done(bytes, onWritten));
       if (!isComplete) {
         ctx.close(); // No frame can follow an incomplete one.
       }

@@ -89,7 +89,7 @@ final class CertificateLoader {
         builder(settings, Optional.empty()),
         Optional.empty(),
         tls -> tls.checkAsServer(List.of()),
-        unused -> false);
+        _ -> false);
   }
 
   /** Loads the {@code peer.tls-*} settings. */
@@ -144,7 +144,7 @@ final class CertificateLoader {
         builder,
         Optional.empty(),
         tls -> isPresented ? tls.checkAsClient() : List.of(),
-        unused -> false);
+        _ -> false);
   }
 
   /**

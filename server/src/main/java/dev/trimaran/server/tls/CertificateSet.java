@@ -87,7 +87,7 @@ final class CertificateSet {
               "cannot reload the {} TLS files; the previous ones stay in use: {}", name, reason);
         }
       }
-      case Reload.Unchanged ignored -> {}
+      case Reload.Unchanged _ -> {}
     }
     logExpiry(now);
   }

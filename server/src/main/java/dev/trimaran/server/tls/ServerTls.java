@@ -209,7 +209,7 @@ public final class ServerTls {
         Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("trimaran-tls-reload").factory());
     if (!sets.isEmpty()) {
-      var unused =
+      var _ =
           timer.scheduleWithFixedDelay(
               () -> reload(Instant.now()),
               0,

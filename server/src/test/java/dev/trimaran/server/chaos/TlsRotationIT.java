@@ -248,19 +248,19 @@ class TlsRotationIT {
   private static Set<String> openPorts(Node node, Connector client, @Nullable Tls peer)
       throws SocketTimeoutException {
     Map<String, Probe<?>> probes = new LinkedHashMap<>();
-    probes.put("kv", unused -> get(client, node.member().endpoint(), "/version"));
-    probes.put("events", unused -> get(client, node.member().events(), "/info"));
-    probes.put("cache", unused -> ping(client, node.cacheAddress()));
-    probes.put("cache cluster", unused -> ping(client, node.cacheClusterAddress()));
-    probes.put("peer", unused -> Inquiry.ask(node.peerAddress(), "", TIMEOUT, peer));
+    probes.put("kv", _ -> get(client, node.member().endpoint(), "/version"));
+    probes.put("events", _ -> get(client, node.member().events(), "/info"));
+    probes.put("cache", _ -> ping(client, node.cacheAddress()));
+    probes.put("cache cluster", _ -> ping(client, node.cacheClusterAddress()));
+    probes.put("peer", _ -> Inquiry.ask(node.peerAddress(), "", TIMEOUT, peer));
     if (peer != null) { // Clear text always gets the first challenge; BusTlsTest covers the rest.
-      probes.put("bus", unused -> readChallenge(node.busAddress(), peer));
+      probes.put("bus", _ -> readChallenge(node.busAddress(), peer));
     }
     Set<String> open = new TreeSet<>();
     for (Map.Entry<String, Probe<?>> port : probes.entrySet()) {
       switch (attempt(port.getValue(), node)) {
         case SocketTimeoutException timeout -> throw timeout;
-        case IOException ignored -> {}
+        case IOException _ -> {}
         default -> open.add(port.getKey());
       }
     }

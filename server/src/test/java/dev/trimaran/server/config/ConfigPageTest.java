@@ -87,9 +87,9 @@ class ConfigPageTest {
             }
             case FlagKind.Translated translated ->
                 rows.add("| %s | %s |".formatted(flag, markdown(translated.description())));
-            case FlagKind.Ignored unused -> ignored.add(flag);
-            case FlagKind.Unsupported unused -> rejected.add(flag);
-            case FlagKind.ConfigFileFlag unused -> throw new AssertionError(flag);
+            case FlagKind.Ignored _ -> ignored.add(flag);
+            case FlagKind.Unsupported _ -> rejected.add(flag);
+            case FlagKind.ConfigFileFlag _ -> throw new AssertionError(flag);
           }
         });
     return """

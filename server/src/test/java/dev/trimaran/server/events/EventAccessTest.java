@@ -299,7 +299,7 @@ class EventAccessTest {
   }
 
   private void changePassword(String credentials, String login, String current, String next) {
-    var unused =
+    var _ =
         users(credentials)
             .changePassword(
                 ChangePasswordReq.newBuilder()
@@ -312,7 +312,7 @@ class EventAccessTest {
   }
 
   private void delete(String login) {
-    var unused =
+    var _ =
         users(ADMIN)
             .delete(
                 DeleteReq.newBuilder()
@@ -414,7 +414,7 @@ class EventAccessTest {
     assertThat(subscription.next().hasConfirmation()).isTrue();
 
     append(ADMIN, "$$s", "$metadata", "{\"$acl\":{\"$r\":\"ann\"}}");
-    assertThat(kind(refusal(() -> subscription.forEachRemaining(unused -> {}))))
+    assertThat(kind(refusal(() -> subscription.forEachRemaining(_ -> {}))))
         .isEqualTo("access-denied");
     appends.write(batch("open"));
     assertThat(appends.read(20, TimeUnit.SECONDS)).isNotNull();

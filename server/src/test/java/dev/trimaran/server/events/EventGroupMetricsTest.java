@@ -92,7 +92,7 @@ class EventGroupMetricsTest {
             .setHistoryBufferSize(500)
             .setReadBatchSize(20)
             .setConsumerStrategy("RoundRobin");
-    var unused =
+    var _ =
         PersistentSubscriptionsGrpc.newBlockingStub(channel)
             .create(
                 CreateReq.newBuilder()

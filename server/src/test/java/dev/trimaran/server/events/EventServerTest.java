@@ -90,7 +90,7 @@ class EventServerTest {
         config,
         (server, channel) -> {
           var operations = OperationsGrpc.newBlockingStub(channel);
-          var unused =
+          var _ =
               operations.setNodePriority(SetNodePriorityReq.newBuilder().setPriority(-7).build());
           assertThat(get(server, "/gossip").body()).contains("\"nodePriority\":-7");
           assertThat(operations.restartPersistentSubscriptions(Empty.getDefaultInstance()))

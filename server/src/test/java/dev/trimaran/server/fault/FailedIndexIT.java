@@ -43,7 +43,7 @@ class FailedIndexIT {
               new UUID(1, i), "t", ContentType.BINARY, new byte[0], new byte[0], List.of()));
     }
     try (var client = RemoteEventLog.connect(address)) {
-      var unused = client.append(Append.to("s-1", ExpectedRevision.ANY, events));
+      var _ = client.append(Append.to("s-1", ExpectedRevision.ANY, events));
     }
   }
 

@@ -112,7 +112,7 @@ class HealingIT {
 
     // Damage in derived files, and then in all files, is repaired at startup.
     restartDamaged(2, name -> !name.matches(".*\\.(wal|log)|.*/cluster.copy"));
-    restartDamaged(3, unused -> true);
+    restartDamaged(3, _ -> true);
     assertThat(count(3, "repairs itself")).isGreaterThanOrEqualTo(5);
   }
 
@@ -121,7 +121,7 @@ class HealingIT {
     write();
     cluster.shutDown(1, 2, 3);
     for (int node = 1; node <= 2; node++) {
-      flip(node, unused -> true);
+      flip(node, _ -> true);
     }
     cluster.launch(SERVER, 1, 2, 3);
     for (int node = 1; node <= 2; node++) {

@@ -139,7 +139,7 @@ class GatewayLifecycleTest {
     assertThat(answer("lock/lock", lock)).startsWith("200 ");
     try (var queue = post("watch", "{'create_request':{'key':'bC8=','range_end':'bDA='}}")) {
       assertThat(queue.message()).contains("created");
-      try (var unused = post("lock/lock", lock)) {
+      try (var _ = post("lock/lock", lock)) {
         assertThat(queue.message()).contains("create_revision");
       }
       assertThat(queue.message()).contains("DELETE");

@@ -37,7 +37,7 @@ class IdentityResolverTest implements Network.Receiver {
             any,
             NetworkLimits.DEFAULT,
             new SeededRandomness(1))) {
-      member.answerInquiries(unused -> ClusterFile.encode(cluster));
+      member.answerInquiries(_ -> ClusterFile.encode(cluster));
       member.open(this);
       ServerConfig config =
           Flags.config(
@@ -46,8 +46,7 @@ class IdentityResolverTest implements Network.Receiver {
               "--initial-cluster=n4=d:1,n1=127.0.0.1:" + member.address().getPort(),
               "--initial-cluster-state=rejoin");
       new ClusterFile(directory).write(NodeIdentity.fromFlags(config));
-      assertThatThrownBy(
-              () -> IdentityResolver.resolve(config, ServerTls.load(config), unused -> {}))
+      assertThatThrownBy(() -> IdentityResolver.resolve(config, ServerTls.load(config), _ -> {}))
           .hasMessageContainingAll("never took part", "in cluster " + cluster.cluster());
     }
   }

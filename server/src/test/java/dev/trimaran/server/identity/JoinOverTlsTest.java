@@ -48,7 +48,7 @@ class JoinOverTlsTest implements Network.Receiver {
             cluster.self(), cluster.clusterId(), new InetSocketAddress("127.0.0.1", 0));
     try (var member =
         TcpNetwork.bind(endpoint, NetworkLimits.DEFAULT, new SeededRandomness(1), tls)) {
-      member.answerInquiries(unused -> ClusterFile.encode(cluster));
+      member.answerInquiries(_ -> ClusterFile.encode(cluster));
       member.open(this);
       List<String> flags =
           new ArrayList<>(

@@ -72,7 +72,7 @@ final class ObjectWriter {
       if (deletes) {
         String condition = "{\"preconditions\": {\"resourceVersion\": \"" + known + "\"}}";
         int status = server.send("DELETE", "/" + name, condition).statusCode();
-        return Optional.of(0L).filter(unused -> status == 200 || status == NOT_FOUND);
+        return Optional.of(0L).filter(_ -> status == 200 || status == NOT_FOUND);
       }
       HttpResponse<String> response =
           known == null ? server.send("POST", "", json) : server.send("PUT", "/" + name, json);

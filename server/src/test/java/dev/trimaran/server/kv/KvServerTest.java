@@ -88,7 +88,7 @@ class KvServerTest {
 
   private static void alarm(ManagedChannel channel, AlarmAction action, AlarmType type) {
     var request = AlarmRequest.newBuilder().setAction(action).setMemberID(1).setAlarm(type);
-    var unused = MaintenanceGrpc.newBlockingStub(channel).alarm(request.build());
+    var _ = MaintenanceGrpc.newBlockingStub(channel).alarm(request.build());
   }
 
   @Test

@@ -91,7 +91,7 @@ record OrdinaryWork(Target target) implements RecipeBook {
           count,
           i -> {
             var batch = new EventData[events];
-            Arrays.setAll(batch, unused -> EventData.builderAsBinary("Scanned", data).build());
+            Arrays.setAll(batch, _ -> EventData.builderAsBinary("Scanned", data).build());
             return store.appendToStream(prefix + i, batch);
           });
       assertThat(burst(count, i -> store.readStream(prefix + i, ReadStreamOptions.get())))

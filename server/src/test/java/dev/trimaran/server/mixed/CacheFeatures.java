@@ -217,6 +217,6 @@ final class CacheFeatures {
       assertThat(SafeEncoder.encodeObject(subscriber.getConnection().getOne()))
           .isEqualTo(List.of("message", name, "hello"));
     }
-    return unused -> {};
+    return _ -> {};
   }
 }

@@ -137,8 +137,7 @@ class MixedReleaseIT {
       for (Feature feature : features) {
         String name = round + features.indexOf(feature);
         String title = feature.title() + " (" + name + ")";
-        step(
-            "using " + title, node, unused -> checks.put(title, feature.use().through(node, name)));
+        step("using " + title, node, _ -> checks.put(title, feature.use().through(node, name)));
       }
     }
   }

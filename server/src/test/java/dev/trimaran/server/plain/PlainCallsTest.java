@@ -234,7 +234,7 @@ class PlainCallsTest {
   @Test
   void fallsBackToGrpcIfTheGreetingIsAcceptedButNoPingReturns() throws IOException {
     try (var proxy = new ServerSocket(address.port(), 1, InetAddress.getByName(address.host()))) {
-      var unused = connect(Route.FRAMES).put("a", "");
+      var _ = connect(Route.FRAMES).put("a", "");
       try (Socket first = proxy.accept()) {
         first.getInputStream().skipNBytes(Frames.GREETING.length());
         first.getOutputStream().write(Frames.ACCEPTED.getBytes(UTF_8));

@@ -117,7 +117,7 @@ class ReleasedNodeTest {
     var options = request.getOptionsBuilder().setRevision(0);
     options.getStreamIdentifierBuilder().setStreamName(ByteString.copyFromUtf8(stream));
     var channel = ReleasedDataTest.channel(requireNonNull(node.events()).address().port());
-    var unused = StreamsGrpc.newBlockingStub(channel).tombstone(request.build());
+    var _ = StreamsGrpc.newBlockingStub(channel).tombstone(request.build());
     channel.shutdownNow();
   }
 

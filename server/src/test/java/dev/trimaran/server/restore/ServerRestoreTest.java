@@ -156,7 +156,7 @@ class ServerRestoreTest {
       }
       var contents =
           new BackupManifest.Contents(Optional.of(0L), Optional.empty(), Optional.of(0L));
-      writer.finish(Instant.EPOCH, contents, unused -> {});
+      writer.finish(Instant.EPOCH, contents, _ -> {});
     }
   }
 
@@ -179,7 +179,7 @@ class ServerRestoreTest {
       writer.finish(
           Instant.EPOCH,
           new BackupManifest.Contents(Optional.of(0L), Optional.empty(), Optional.empty(), shape),
-          unused -> {});
+          _ -> {});
     }
     return restore("--restore @backup --roles=cache " + flags).stream()
         .filter(line -> line.startsWith("note: the backup's cache"))

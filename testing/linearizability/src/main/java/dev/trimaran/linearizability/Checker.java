@@ -83,8 +83,7 @@ public final class Checker<O, R> {
     Map<Object, List<Call<O, R>>> keys = new LinkedHashMap<>();
     for (Call<O, R> call :
         history.stream().sorted(Comparator.comparingLong(Call::invoked)).toList()) {
-      keys.computeIfAbsent(specification.key(call.operation()), unused -> new ArrayList<>())
-          .add(call);
+      keys.computeIfAbsent(specification.key(call.operation()), _ -> new ArrayList<>()).add(call);
     }
     var stream = parallel ? keys.entrySet().parallelStream() : keys.entrySet().stream();
     List<Verdict<O, R>> verdicts =

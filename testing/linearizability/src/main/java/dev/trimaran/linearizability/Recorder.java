@@ -69,7 +69,7 @@ public final class Recorder<O, R> {
 
   /** Creates a recorder that records every exception as an unknown outcome. */
   public Recorder() {
-    this(unused -> false);
+    this(_ -> false);
   }
 
   /**

@@ -41,8 +41,8 @@ final class CallMatcher {
     for (Similarity similarity : Similarity.values()) {
       for (int i = 0; i < calls.size(); i++) {
         indexes
-            .computeIfAbsent(similarity, unused -> new HashMap<>())
-            .computeIfAbsent(calls.get(i).signature(similarity), unused -> new ArrayList<>())
+            .computeIfAbsent(similarity, _ -> new HashMap<>())
+            .computeIfAbsent(calls.get(i).signature(similarity), _ -> new ArrayList<>())
             .add(i);
       }
     }

@@ -416,7 +416,7 @@ class EventRestoreTest {
 
     void subscribe() {
       if (!isClosed) {
-        var unused = groups.subscribeToStream("orders", "packers", this);
+        var _ = groups.subscribeToStream("orders", "packers", this);
       }
     }
 

@@ -283,7 +283,7 @@ class EveryCallFailsTest {
     /** Starts polling, and waits for the first polls. */
     private void poll(int count) throws InterruptedException {
       var polls = new CountDownLatch(count);
-      var unused =
+      var _ =
           poller.scheduleWithFixedDelay(
               () -> {
                 retry(redis -> redis.get("flags"));

@@ -258,7 +258,7 @@ class JetcdIT {
   void aLockFencesTheWritesOfAFormerHolder() {
     long lease = grant();
     ByteSequence key;
-    try (var unused = client.getLeaseClient().keepAlive(lease, Observers.observer(ignored -> {}))) {
+    try (var _ = client.getLeaseClient().keepAlive(lease, Observers.observer(_ -> {}))) {
       key = get(client.getLockClient().lock(bytes("deploy"), lease)).getKey();
     }
     var held = new Cmp(key, Cmp.Op.GREATER, CmpTarget.createRevision(0));

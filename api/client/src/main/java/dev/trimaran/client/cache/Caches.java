@@ -106,7 +106,7 @@ public final class Caches implements AutoCloseable {
   void inBackground(Runnable task) {
     try {
       background.execute(task);
-    } catch (RejectedExecutionException ignored) {
+    } catch (RejectedExecutionException _) {
       // The client was closed, and the task's lease will expire.
     }
   }
@@ -124,7 +124,7 @@ public final class Caches implements AutoCloseable {
   public void close() {
     background.shutdown();
     try {
-      var unused = background.awaitTermination(CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+      var _ = background.awaitTermination(CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

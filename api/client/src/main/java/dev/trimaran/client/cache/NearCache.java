@@ -79,8 +79,7 @@ final class NearCache {
   Read reserve(Key key) {
     var own = new Key(key.bytes.clone());
     Entry reservation =
-        entries.compute(
-            own, (unused, last) -> last instanceof Reservation ? last : new Reservation());
+        entries.compute(own, (_, last) -> last instanceof Reservation ? last : new Reservation());
     return new Read(own, reservation, nanoTime.getAsLong());
   }
 

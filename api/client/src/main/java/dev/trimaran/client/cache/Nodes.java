@@ -231,7 +231,7 @@ final class Nodes {
       link =
           links.compute(
               target,
-              (unused, last) ->
+              (_, last) ->
                   last != null && last.failure() == null
                       ? last
                       : new Link(target.address(), target.lane(), config, invalidations));
@@ -273,7 +273,7 @@ final class Nodes {
           probeSoon.drainPermits();
         }
       }
-    } catch (InterruptedException ignored) {
+    } catch (InterruptedException _) {
       // The client was closed.
     }
   }

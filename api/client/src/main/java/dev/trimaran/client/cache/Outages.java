@@ -56,7 +56,7 @@ final class Outages {
 
   List<Suspect> suspect(byte[] key, Lane lane) {
     return scopes(key, lane).stream()
-        .map(scope -> suspects.computeIfAbsent(scope, unused -> new Suspect(scope, key)))
+        .map(scope -> suspects.computeIfAbsent(scope, _ -> new Suspect(scope, key)))
         .toList();
   }
 

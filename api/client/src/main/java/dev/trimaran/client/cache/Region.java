@@ -53,7 +53,7 @@ final class Region {
         ? null
         : nearCaches.computeIfAbsent(
             options,
-            unused ->
+            _ ->
                 new NearCache(
                     options.nearCacheSize(), options.nearCacheMaxAge(), System::nanoTime));
   }

@@ -319,7 +319,7 @@ final class TypedCache<K, V> implements DistributedCache<K, V> {
     Map<Key, List<K>> missing = new HashMap<>();
     for (K key : all) {
       if (results.computeIfAbsent(key, each -> Optional.ofNullable(near(key(each)))).isEmpty()) {
-        missing.computeIfAbsent(key(key), unused -> new ArrayList<>(1)).add(key);
+        missing.computeIfAbsent(key(key), _ -> new ArrayList<>(1)).add(key);
       }
     }
     for (List<Key> page : entries.pages(missing.keySet())) {

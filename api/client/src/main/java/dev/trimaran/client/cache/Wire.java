@@ -190,7 +190,7 @@ final class Wire {
   void close() {
     try (selector) {
       channel.close();
-    } catch (IOException ignored) {
+    } catch (IOException _) {
       // The requests of this socket have already failed.
     }
   }

@@ -80,7 +80,7 @@ final class UnknownFields {
           if (understood != null) {
             after.computeIfPresent(
                 name,
-                (unused, changed) ->
+                (_, changed) ->
                     changed.equals(understood) && !StoredJson.isObject(json)
                         ? json
                         : merge(json, understood, changed, isKept));

@@ -182,7 +182,7 @@ public final class Locator implements AutoCloseable {
       for (long round = 1; ; round++) {
         Thread.sleep(REFRESH.pause(round));
         if (discoversStore && service != Service.KV) {
-          var unused = search(Service.KV); // Its members can be asked when all seeds are gone.
+          var _ = search(Service.KV); // Its members can be asked when all seeds are gone.
         }
         List<String> found =
             askAny(service, current.timeout(), e -> LOG.debug("Discovery failed", e))
@@ -199,7 +199,7 @@ public final class Locator implements AutoCloseable {
           }
         }
       }
-    } catch (InterruptedException | RejectedExecutionException | TrimaranException ignored) {
+    } catch (InterruptedException | RejectedExecutionException | TrimaranException _) {
       // The client was closed.
     }
   }
@@ -217,7 +217,7 @@ public final class Locator implements AutoCloseable {
     for (String address : candidates()) {
       long delayMs = STAGGER.toMillis() * requests.size();
       requests.add(() -> {
-        var unused = failed.tryAcquire(delayMs, TimeUnit.MILLISECONDS);
+        var _ = failed.tryAcquire(delayMs, TimeUnit.MILLISECONDS);
         try {
           return ask(address, service);
         } catch (TrimaranException e) {

@@ -49,7 +49,7 @@ public final class PaddedPassword {
               case CACHE -> cacheRejects(address, stripped);
             };
         return isRejected ? given : stripped;
-      } catch (IOException | StatusRuntimeException | TrimaranException.Unreachable ignored) {
+      } catch (IOException | StatusRuntimeException | TrimaranException.Unreachable _) {
         // Ask the next node. If none responds, the command's own request reports the cause.
 
       }

@@ -268,7 +268,7 @@ public final class SeedNode {
             .flatMap(member -> list(((Map<?, ?>) member).get("clientURLs")).stream())
             .map(String::valueOf);
       }
-    } catch (IOException ignored) {
+    } catch (IOException _) {
       // The server may have no gateway.
     }
     var settings =

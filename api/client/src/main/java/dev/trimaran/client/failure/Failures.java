@@ -35,9 +35,9 @@ public final class Failures {
       case NotDirectoryException e -> e.getFile() + ": not a directory";
       case FileAlreadyExistsException e -> e.getFile() + ": a file with this name already exists";
       case DirectoryNotEmptyException e -> e.getFile() + ": the directory is not empty";
-      case UnknownHostException ignored -> "unknown host " + message;
-      case Throwable ignored when message != null -> message;
-      case Throwable ignored -> isConnecting ? "connection refused" : "the connection was closed";
+      case UnknownHostException _ -> "unknown host " + message;
+      case Throwable _ when message != null -> message;
+      case Throwable _ -> isConnecting ? "connection refused" : "the connection was closed";
     };
   }
 

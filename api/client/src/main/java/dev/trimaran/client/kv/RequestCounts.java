@@ -12,7 +12,7 @@ public final class RequestCounts {
 
   <R> CompletableFuture<R> count(CompletableFuture<R> reply) {
     requests.increment();
-    var unused =
+    var _ =
         reply.whenComplete((response, thrown) -> {
           if (thrown instanceof KvException failure) {
             failures.increment();

@@ -167,7 +167,7 @@ public final class Store implements AutoCloseable {
           && !(previous.isCompletedExceptionally()
               && previous.exceptionNow() instanceof KvException e
               && e.isDefinite())) {
-        var unused = counts().count(previous);
+        var _ = counts().count(previous);
       }
       attempts.accept(attempt);
     });

@@ -39,7 +39,7 @@ final class StoreConnection {
     this.attemptTimeout = half.compareTo(MAX_ATTEMPT) < 0 ? half : MAX_ATTEMPT;
     if (!local.isEmpty()) {
       // Loads the first lock's classes now, while the caller would otherwise wait for its member.
-      var unused = List.of(LeaseGrpc.getServiceDescriptor(), KVGrpc.getServiceDescriptor());
+      var _ = List.of(LeaseGrpc.getServiceDescriptor(), KVGrpc.getServiceDescriptor());
     }
   }
 

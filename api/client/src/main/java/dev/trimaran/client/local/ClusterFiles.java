@@ -116,7 +116,7 @@ public class ClusterFiles {
     } catch (IOException | IllegalArgumentException e) {
       throw badFile(layoutFile() + " cannot be read: " + e.getMessage());
     }
-    properties.replaceAll((ignored, value) -> value.toString().strip());
+    properties.replaceAll((_, value) -> value.toString().strip());
     int format = properties.containsKey(FORMAT) ? number(properties, FORMAT) : FORMAT_VERSION;
     if (format > MEMBERS_FORMAT_VERSION) {
       throw TrimaranException.failed(
@@ -162,7 +162,7 @@ public class ClusterFiles {
   protected int number(Properties properties, String key) {
     try {
       return Integer.parseInt(properties.getProperty(key, ""));
-    } catch (NumberFormatException ignored) {
+    } catch (NumberFormatException _) {
       throw badFile(layoutFile() + " has no number for " + key);
     }
   }

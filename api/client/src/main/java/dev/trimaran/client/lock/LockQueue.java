@@ -57,7 +57,7 @@ final class LockQueue {
   private final Shared shared;
 
   LockQueue(Store store, Session session, Shared shared, String name) {
-    var unused = Names.escape(name); // Only validates: etcd's clients use the name as it is.
+    var _ = Names.escape(name); // Only validates: etcd's clients use the name as it is.
     this.store = store;
     this.session = session;
     this.name = name;

@@ -90,8 +90,7 @@ final class MapView<K, V> extends AbstractMap<K, V> implements ConcurrentMap<K, 
   public @Nullable V computeIfPresent(
       K key, BiFunction<? super K, ? super V, ? extends @Nullable V> function) {
     requireNonNull(function, "function");
-    return map.compute(key, (unused, old) -> old == null ? null : function.apply(key, old))
-        .orElse(null);
+    return map.compute(key, (_, old) -> old == null ? null : function.apply(key, old)).orElse(null);
   }
 
   @Override
@@ -99,7 +98,7 @@ final class MapView<K, V> extends AbstractMap<K, V> implements ConcurrentMap<K, 
       K key, V value, BiFunction<? super V, ? super V, ? extends @Nullable V> function) {
     requireNonNull(value, "value");
     requireNonNull(function, "function");
-    return map.compute(key, (unused, old) -> old == null ? value : function.apply(old, value))
+    return map.compute(key, (_, old) -> old == null ? value : function.apply(old, value))
         .orElse(null);
   }
 
@@ -107,7 +106,7 @@ final class MapView<K, V> extends AbstractMap<K, V> implements ConcurrentMap<K, 
   public void replaceAll(BiFunction<? super K, ? super V, ? extends V> function) {
     requireNonNull(function, "function");
     for (K key : keySet()) {
-      computeIfPresent(key, (unused, old) -> requireNonNull(function.apply(key, old), "value"));
+      computeIfPresent(key, (_, old) -> requireNonNull(function.apply(key, old), "value"));
     }
   }
 
@@ -231,7 +230,7 @@ final class MapView<K, V> extends AbstractMap<K, V> implements ConcurrentMap<K, 
     @Override
     public Iterator<K> iterator() {
       Iterator<Entry<K, V>> entries = map.entrySet().iterator();
-      return mapped(entries, Entry::getKey, unused -> entries.remove());
+      return mapped(entries, Entry::getKey, _ -> entries.remove());
     }
 
     @Override
@@ -271,7 +270,7 @@ final class MapView<K, V> extends AbstractMap<K, V> implements ConcurrentMap<K, 
     @Override
     public Iterator<V> iterator() {
       Iterator<Entry<K, V>> entries = map.entrySet().iterator();
-      return mapped(entries, Entry::getValue, unused -> entries.remove());
+      return mapped(entries, Entry::getValue, _ -> entries.remove());
     }
 
     @Override

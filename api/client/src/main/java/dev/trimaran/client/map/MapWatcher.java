@@ -196,7 +196,7 @@ final class MapWatcher implements Worker.Step {
               e);
         }
       }
-      var unused = Thread.interrupted(); // The listener may have set the status.
+      var _ = Thread.interrupted(); // The listener may have set the status.
     }
     return !worker.isStopped();
   }

@@ -65,7 +65,7 @@ public final class Maps {
    */
   void holdWrites(ByteString prefix, CompletableFuture<?> listed) {
     startingWatches.put(listed, prefix);
-    var unused = listed.whenComplete((result, failure) -> startingWatches.remove(listed));
+    var _ = listed.whenComplete((result, failure) -> startingWatches.remove(listed));
   }
 
   void awaitWatchesOf(ByteString key) {

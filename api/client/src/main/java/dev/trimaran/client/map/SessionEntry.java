@@ -57,7 +57,7 @@ final class SessionEntry implements Registration {
     try {
       entry.create();
       Worker worker = maps.workers.start("registration of " + key.toStringUtf8(), entry::maintain);
-      var unused = entry.closed.thenRun(worker::close);
+      var _ = entry.closed.thenRun(worker::close);
     } catch (RuntimeException e) {
       entry.lease.release(key); // If the put is applied after all, the sweep removes the entry.
       throw e;

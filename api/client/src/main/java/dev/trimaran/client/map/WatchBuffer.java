@@ -39,8 +39,8 @@ final class WatchBuffer implements WatchListener, AutoCloseable {
    */
   static WatchBuffer open(KvClient client, WatchCreateRequest request, CompletableFuture<?> stop) {
     var buffer = new WatchBuffer(request.getStartRevision());
-    var unused = buffer.closed.thenRun(client.watch(request, buffer)::close);
-    var unusedToo = CompletableFuture.anyOf(stop, buffer.closed).thenRun(buffer::close);
+    var _ = buffer.closed.thenRun(client.watch(request, buffer)::close);
+    var _ = CompletableFuture.anyOf(stop, buffer.closed).thenRun(buffer::close);
     return buffer;
   }
 

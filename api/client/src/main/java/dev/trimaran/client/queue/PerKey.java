@@ -22,7 +22,7 @@ public final class PerKey<S> {
   public S enter(Object key) {
     return inUse.compute(
             key,
-            (unused, last) ->
+            (_, last) ->
                 last == null
                     ? new Shared<>(initial.get(), 1)
                     : new Shared<>(last.state, last.users + 1))
@@ -31,7 +31,7 @@ public final class PerKey<S> {
 
   public void leave(Object key) {
     inUse.computeIfPresent(
-        key, (unused, last) -> last.users == 1 ? null : new Shared<>(last.state, last.users - 1));
+        key, (_, last) -> last.users == 1 ? null : new Shared<>(last.state, last.users - 1));
   }
 
   boolean isInUse(Object key) {

@@ -73,8 +73,7 @@ public final class Turns {
                   + " ms",
               "nothing was changed; check health(), then try again");
         }
-        var unused =
-            previous.ended.await(Math.min(remaining, MAX_TURN_NANOS), TimeUnit.NANOSECONDS);
+        var _ = previous.ended.await(Math.min(remaining, MAX_TURN_NANOS), TimeUnit.NANOSECONDS);
       }
       line.current = turn;
     } finally {

@@ -88,6 +88,6 @@ public final class KeyChange implements WatchListener {
   /** The caller's next read recovers from a compaction, and reports a lasting failure. */
   @Override
   public void ended(KvException failure) {
-    var unused = changed.completeOnTimeout(true, RETRY_NANOS, TimeUnit.NANOSECONDS);
+    var _ = changed.completeOnTimeout(true, RETRY_NANOS, TimeUnit.NANOSECONDS);
   }
 }

@@ -56,7 +56,7 @@ final class KeyMonitor implements AutoCloseable {
           LOG.debug("Cannot check the keys of the lease {}; retrying", lease, e);
         }
       }
-    } catch (InterruptedException | RejectedExecutionException ignored) {
+    } catch (InterruptedException | RejectedExecutionException _) {
       // The monitor was closed.
     }
   }

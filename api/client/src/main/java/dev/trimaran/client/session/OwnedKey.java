@@ -148,7 +148,7 @@ public final class OwnedKey implements LockHandle {
   @Override
   public void onLost(Runnable listener) {
     Objects.requireNonNull(listener, "listener");
-    var unused =
+    var _ =
         end.thenAccept(how -> {
           if (how == End.LOST) {
             Thread.ofVirtual()

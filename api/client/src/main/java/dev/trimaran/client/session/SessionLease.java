@@ -95,7 +95,7 @@ public final class SessionLease {
 
   /** Undoes one {@link #retain}. After the last, the sweep deletes the key if it has this lease. */
   public void release(ByteString key) {
-    retained.computeIfPresent(key, (unused, count) -> count == 1 ? null : count - 1);
+    retained.computeIfPresent(key, (_, count) -> count == 1 ? null : count - 1);
   }
 
   /** Deletes a key if it has this lease and no owner, without waiting for the next sweep. */

@@ -51,7 +51,7 @@ public final class Worker implements AutoCloseable {
           delay = Duration.ZERO;
           step.run(this);
         }
-      } catch (InterruptedException ignored) {
+      } catch (InterruptedException _) {
         // Only close stops a worker, because the user's code can set or clear an interrupt.
       } catch (RuntimeException | Error e) {
         Throwable previous = failure;
@@ -112,7 +112,7 @@ public final class Worker implements AutoCloseable {
       }
     } finally {
       hold(null);
-      var unused = Thread.interrupted();
+      var _ = Thread.interrupted();
     }
   }
 

@@ -55,12 +55,12 @@ class CachesTest {
       caches.open("c", Codec.of(String.class), Codec.of(String.class), CacheOptions.defaults());
 
   CachesTest() throws IOException {
-    var unused =
+    var _ =
         threads.submit(() -> {
           while (true) {
             Socket socket = server.accept();
             sockets.add(socket);
-            var unusedToo = threads.submit(() -> serve(socket));
+            var _ = threads.submit(() -> serve(socket));
           }
         });
   }

@@ -55,7 +55,7 @@ final class AdapterMeters extends CacheMeterBinder<CacheAdapter> {
     Map<String, LongSupplier> counters = new HashMap<>(cache.counters());
     counters.put("trimaran.cache.uncacheable", cache.uncacheables.count::sum);
     counters.forEach((name, value) ->
-        FunctionCounter.builder(name, cache, unused -> value.getAsLong())
+        FunctionCounter.builder(name, cache, _ -> value.getAsLong())
             .tags(getTagsWithCacheName())
             .register(registry));
     cache

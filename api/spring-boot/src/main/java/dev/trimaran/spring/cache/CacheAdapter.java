@@ -253,7 +253,7 @@ public abstract class CacheAdapter extends AbstractValueAdaptingCache {
   }
 
   private byte[] getOrLoad(String key, Load load) {
-    Function<String, byte[]> loader = unused -> encode(load.run());
+    Function<String, byte[]> loader = _ -> encode(load.run());
     byte[] entry =
         ttl == null ? entries.getOrLoad(key, loader) : entries.getOrLoad(key, ttl, loader);
     if (!Reservations.isReservation(entry)) {
@@ -336,7 +336,7 @@ public abstract class CacheAdapter extends AbstractValueAdaptingCache {
   private <T> CompletableFuture<T> loadInto(
       CompletableFuture<Optional<byte[]>> copy, Supplier<CompletableFuture<T>> loader) {
     CompletableFuture<T> result = new CompletableFuture<>();
-    var unused =
+    var _ =
         CompletableFuture.completedFuture(loader)
             .thenCompose(Supplier::get)
             .thenAccept(value -> {
@@ -470,7 +470,7 @@ public abstract class CacheAdapter extends AbstractValueAdaptingCache {
           return Optional.ofNullable(next);
         };
     try {
-      var unused = ttl == null ? entries.compute(key, change) : entries.compute(key, ttl, change);
+      var _ = ttl == null ? entries.compute(key, change) : entries.compute(key, ttl, change);
       return true;
     } catch (EntryChanged e) {
       return false;

@@ -66,7 +66,7 @@ final class CacheTypes {
     if (!types.containsKey(cache)) {
       scan(); // The class of a lazy bean may have been unknown at startup.
     }
-    return types.computeIfAbsent(cache, unused -> List.of());
+    return types.computeIfAbsent(cache, _ -> List.of());
   }
 
   /**

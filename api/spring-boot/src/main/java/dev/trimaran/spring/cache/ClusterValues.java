@@ -138,12 +138,12 @@ final class ClusterValues implements Codec<Object> {
   private Setup createSetup(List<CacheTypes.Declared> declared) {
     Map<String, Class<?>> classes = new TreeMap<>();
     Map<String, Codec<Object>> codecs = new HashMap<>();
-    codecs.computeIfAbsent(ALL_TYPES, unused -> bean(ResolvableType.forClass(Object.class)));
+    codecs.computeIfAbsent(ALL_TYPES, _ -> bean(ResolvableType.forClass(Object.class)));
     Map<String, ResolvableType> withBeans = new LinkedHashMap<>();
     for (CacheTypes.Declared each : declared) {
       ResolvableType type = each.type();
       classes.put(type.toString(), type.toClass());
-      Codec<Object> codec = codecs.computeIfAbsent(type.toString(), unused -> bean(type));
+      Codec<Object> codec = codecs.computeIfAbsent(type.toString(), _ -> bean(type));
       if (codec != null && type.toClass() != Object.class) {
         withBeans.putIfAbsent(type.toString(), type);
       }

@@ -70,7 +70,7 @@ final class KeyCodec implements Codec<Object> {
     // The application's hashCode may be slow, or may itself call a cached method.
     var held = new Held(key, key.hashCode());
     synchronized (keyNumbers) {
-      return keyNumbers.computeIfAbsent(held, unused -> ++lastNumber);
+      return keyNumbers.computeIfAbsent(held, _ -> ++lastNumber);
     }
   }
 }

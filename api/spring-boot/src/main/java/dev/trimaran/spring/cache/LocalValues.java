@@ -57,7 +57,7 @@ final class LocalValues implements Codec<Object> {
       if (GraphCodec.checkSerialized(value, copy, false)) {
         return serialized;
       }
-    } catch (RuntimeException | StackOverflowError | InternalError | LinkageError ignored) {
+    } catch (RuntimeException | StackOverflowError | InternalError | LinkageError _) {
       // If the fields cannot be copied either, that failure names the field.
     }
     try {

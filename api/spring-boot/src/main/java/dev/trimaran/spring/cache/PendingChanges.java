@@ -103,7 +103,7 @@ final class PendingChanges {
 
   private void stopAwaiting() {
     for (String key : awaited) {
-      cache.awaited.computeIfPresent(key, (unused, count) -> count == 1 ? null : count - 1);
+      cache.awaited.computeIfPresent(key, (_, count) -> count == 1 ? null : count - 1);
     }
     awaited.clear();
   }
@@ -161,7 +161,7 @@ final class PendingChanges {
       changes.forEach((key, change) -> {
         Runnable publish = () -> attempt(() -> publish(key, change));
         if (change.kind == Kind.LOAD && !change.value.isDone()) {
-          var unused = change.value.thenRunAsync(publish, CacheAdapter.THREADS);
+          var _ = change.value.thenRunAsync(publish, CacheAdapter.THREADS);
         } else {
           publish.run();
         }

@@ -53,7 +53,7 @@ final class ValueOutput extends ObjectOutputStream {
       case Object table
           when table.getClass() == HashMap.class || table.getClass() == HashSet.class ->
           copyOfView(table);
-      case Serializable ignored -> value;
+      case Serializable _ -> value;
       case Record record -> new RecordParts(record.getClass(), KeyText.components(record));
       case Optional<?> optional -> optional(optional.orElse(null));
       case OptionalInt optional -> {

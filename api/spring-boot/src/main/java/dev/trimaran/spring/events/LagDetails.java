@@ -38,7 +38,7 @@ final class LagDetails {
   Map<String, Object> of(Map<String, Supplier<Optional<Lag>>> workers) {
     Map<String, CompletableFuture<Measured>> pending = new LinkedHashMap<>();
     workers.forEach((name, lag) ->
-        pending.put(name, latest.compute(name, (unused, last) -> refresh(name, last, lag))));
+        pending.put(name, latest.compute(name, (_, last) -> refresh(name, last, lag))));
     long deadlineNanos = System.nanoTime() + TIMEOUT_NANOS;
     Map<String, Object> details = new LinkedHashMap<>();
     pending.forEach((name, result) -> details.put(name, await(name, result, deadlineNanos)));

@@ -47,7 +47,7 @@ final class ReadModelSetup implements SmartInitializingSingleton, AutoCloseable 
   void beforeJpa(Supplier<Projector> projectors) {
     try {
       for (String name : AfterMigrations.initializers(beans)) {
-        var unused = unlessItNeedsJpa(() -> beans.getBean(name));
+        var _ = unlessItNeedsJpa(() -> beans.getBean(name));
       }
       Optional<Projector> projector = unlessItNeedsJpa(projectors);
       for (String name : beans.getBeanNamesForType(Projection.class, true, false)) {

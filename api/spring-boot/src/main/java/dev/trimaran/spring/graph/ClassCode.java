@@ -99,7 +99,7 @@ final class ClassCode {
         };
     try (InputStream file = type.getResourceAsStream("/" + Type.getInternalName(type) + ".class")) {
       new ClassReader(file).accept(visitor, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
-    } catch (IOException | IllegalArgumentException ignored) {
+    } catch (IOException | IllegalArgumentException _) {
       // A generated class has no class file. HashUse then judges it by its fields.
     }
   }

@@ -105,7 +105,7 @@ record ContainerForm(Class<?> type, Setting setting, Factory factory) implements
           plain(Collection.class, ArrayList::new));
 
   private static ContainerForm plain(Class<?> type, Supplier<Object> factory) {
-    return new ContainerForm(type, container -> null, unused -> factory.get());
+    return new ContainerForm(type, container -> null, _ -> factory.get());
   }
 
   private static ContainerForm sorted(Class<?> type, Factory factory) {

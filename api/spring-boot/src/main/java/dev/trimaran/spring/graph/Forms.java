@@ -145,7 +145,7 @@ final class Forms {
             ? object.isImmutable()
             : type.isEnum() || Fidelity.isValue(type) || LocalForms.IMMUTABLE.contains(form);
     return byClass.computeIfAbsent(
-        type, unused -> new Choice(form, assignNumber(form), fidelity, isImmutable));
+        type, _ -> new Choice(form, assignNumber(form), fidelity, isImmutable));
   }
 
   private Form create(Class<?> type) {

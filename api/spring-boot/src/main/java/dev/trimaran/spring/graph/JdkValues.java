@@ -170,7 +170,7 @@ final class JdkValues {
   }
 
   static PartsForm<?> constant(String name, Object instance) {
-    return new PartsForm<>(name, instance.getClass(), unused -> Parts.of(), unused -> instance);
+    return new PartsForm<>(name, instance.getClass(), _ -> Parts.of(), _ -> instance);
   }
 
   private static Parts calendarParts(GregorianCalendar time) {

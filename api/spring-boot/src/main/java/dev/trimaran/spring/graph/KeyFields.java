@@ -89,7 +89,7 @@ public final class KeyFields {
   private static PartsForm.Parts jdkParts(Object key, PartsForm<?> form) {
     PartsForm.Parts parts =
         switch (key) {
-          case URL unused ->
+          case URL _ ->
               throw UncacheableException.of(
                   URL.class, "whose equals depends on DNS, unlike that of a URI");
           case URI uri -> PartsForm.Parts.of(normalize(uri));

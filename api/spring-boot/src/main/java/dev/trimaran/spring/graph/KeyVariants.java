@@ -102,7 +102,7 @@ final class KeyVariants {
           Stream.of(new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits() ^ 1));
       case URI uri -> Stream.ofNullable(attempt(() -> URI.create(uri + "/")));
       case Locale locale -> Stream.of(Locale.of(locale.getLanguage(), "AQ"));
-      case Currency unused -> Stream.of(Currency.getInstance("XTS"));
+      case Currency _ -> Stream.of(Currency.getInstance("XTS"));
       case Duration duration -> Stream.of(duration.withNanos(duration.getNano() ^ 1));
       case Date date -> Stream.of(new Date(date.getTime() ^ 1));
       case Temporal time -> times(time);

@@ -132,7 +132,7 @@ record LazyAssociations(BeanFactory beans) implements Form {
             .get(type)
             .computeIfAbsent(
                 name,
-                unused ->
+                _ ->
                     Stream.of(type.getMethods())
                         .filter(each ->
                             each.getName().equals(name)

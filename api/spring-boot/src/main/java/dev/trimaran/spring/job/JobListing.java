@@ -61,7 +61,7 @@ final class JobListing extends ConcurrentTaskScheduler {
 
     NextRun(Schedule schedule, Runnable onCancel) {
       this.schedule = schedule;
-      var unused = whenComplete((result, failure) -> onCancel.run());
+      var _ = whenComplete((result, failure) -> onCancel.run());
     }
 
     @Override

@@ -109,7 +109,7 @@ final class RunningJobs implements SmartLifecycle, ScheduledTaskHolder, Scheduli
     if (!isRunning()) {
       failing.run(); // The scheduler is stopping too, so the client logs the failure.
     }
-    var unused =
+    var _ =
         registrar
             .thenAccept(
                 tasks -> requireNonNull(tasks.getScheduler()).schedule(failing, Instant.now()))
@@ -154,7 +154,7 @@ final class RunningJobs implements SmartLifecycle, ScheduledTaskHolder, Scheduli
   /** Spring limits this wait. Closing the client then interrupts the remaining runs. */
   @Override
   public void stop(Runnable callback) {
-    var unused = stopAll().whenComplete((result, failure) -> callback.run());
+    var _ = stopAll().whenComplete((result, failure) -> callback.run());
   }
 
   private synchronized CompletableFuture<Void> stopAll() {

@@ -26,7 +26,7 @@ public record BundleKeys(Supplier<SslBundle> bundle) implements Supplier<TlsKeys
     try {
       SslBundles bundles = provider.getObject();
       var keys = new BundleKeys(() -> bundles.getBundle(name));
-      var unused = keys.get();
+      var _ = keys.get();
       return keys;
     } catch (RuntimeException e) {
       throw new IllegalStateException(property + " is invalid: " + e.getMessage(), e);

@@ -225,7 +225,7 @@ class CacheTransactionsTest {
     rollBack(
         PROPAGATION_REQUIRES_NEW,
         () -> {
-          var unused = cache.retrieve("k");
+          var _ = cache.retrieve("k");
           CompletableFuture.runAsync(() -> cache.put("k", "uncommitted")).join();
         });
     assertPublished("k", null);

@@ -98,7 +98,7 @@ class ConnectionPoolsTest {
           .withPropertyValues(calls)
           .withBean(Projection.class, () -> SALES)
           .run(context -> {
-            try (Connection unused = pool.getConnection()) {
+            try (Connection _ = pool.getConnection()) {
               sellAndAwait(context);
             }
           });
@@ -149,7 +149,7 @@ class ConnectionPoolsTest {
         .run(context -> {
           var proxy = (HikariDataSource) context.getBean(DataSource.class);
           assertThat(PoolProxy.isProxy(proxy)).isTrue();
-          try (Connection unused = proxy.getConnection()) {
+          try (Connection _ = proxy.getConnection()) {
             assertThat(new HikariDataSourcePoolMetadata(proxy).getActive()).isEqualTo(1);
           }
         });

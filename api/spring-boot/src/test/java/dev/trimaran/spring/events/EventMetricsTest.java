@@ -93,7 +93,7 @@ class EventMetricsTest {
     Decider<Input<Deposited>, Integer, Action> broken =
         Decider.of(
             0,
-            (input, unused) -> {
+            (input, _) -> {
               throw new NullPointerException("street");
             },
             (steps, action) -> steps);

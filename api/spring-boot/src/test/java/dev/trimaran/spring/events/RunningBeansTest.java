@@ -52,17 +52,14 @@ class RunningBeansTest {
 
   private static final Decider<Input<Ordered>, Integer, Action> SHIP =
       Decider.of(
-          0,
-          (input, unused) -> List.of(new Action.Send("parcels", new Shipped("7"))),
-          (n, action) -> n);
+          0, (input, _) -> List.of(new Action.Send("parcels", new Shipped("7"))), (n, action) -> n);
 
   private static final ProcessDefinition<Integer, Ordered> SHIPPING =
       ProcessDefinition.of("shipping", SHIP)
           .follows(Ordered.class, Ordered::order)
           .commands(
               Shipped.class,
-              Decider.<Shipped, Integer, Shipped>of(
-                  0, (it, unused) -> List.of(it), (n, shipped) -> n));
+              Decider.<Shipped, Integer, Shipped>of(0, (it, _) -> List.of(it), (n, shipped) -> n));
 
   static class Definitions {
     @Bean
@@ -79,7 +76,7 @@ class RunningBeansTest {
   static class OwnRuns {
     @Bean
     RunningProjection inline(Projector projector) {
-      return projector.onQuarantine((unused, quarantined) -> {}).inline(SHIPMENTS);
+      return projector.onQuarantine((_, quarantined) -> {}).inline(SHIPMENTS);
     }
 
     @Bean

@@ -133,7 +133,7 @@ class DamagedEntryTest {
       case 1 -> out.varint(random.nextInt() >>> random.nextInt(32));
       case 2 -> {
         int length = Math.min(random.nextInt(1, 9), entry.length - at);
-        IntStream.range(0, random.nextInt(2000)).forEach(unused -> out.raw(entry, at, length));
+        IntStream.range(0, random.nextInt(2000)).forEach(_ -> out.raw(entry, at, length));
       }
       default -> {}
     }

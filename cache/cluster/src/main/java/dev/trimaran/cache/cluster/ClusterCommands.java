@@ -289,7 +289,7 @@ public final class ClusterCommands {
 
   private static void countKeysInSlot(Call call, ClusterView view) {
     long[] count = {0};
-    visitSlot(call, view, unused -> count[0]++);
+    visitSlot(call, view, _ -> count[0]++);
     call.reply().integer(count[0]);
   }
 

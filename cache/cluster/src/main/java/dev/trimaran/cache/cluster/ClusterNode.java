@@ -213,16 +213,16 @@ public final class ClusterNode {
   public List<Effect> step(Input input) {
     switch (input) {
       case Input.Started(long clusterId) -> lifecycle.started(clusterId);
-      case Input.Loaded ignored -> loaded();
+      case Input.Loaded _ -> loaded();
       case Input.Received(String address, byte[] frame) -> received(address, frame);
       case Input.Unreachable(String address) -> unreachable(address);
       case Input.TableChanged(OwnershipTable table) -> table(table);
       case Input.LeadershipChanged(boolean isLeader) -> leads(isLeader);
       case Input.ProposalRejected(byte[] command) -> lifecycle.relay(command);
-      case Input.Tick ignored -> tick();
-      case Input.Stopping ignored -> lifecycle.leave();
-      case Input.Flush ignored -> flush();
-      case Input.BackgroundStep ignored -> backgroundStep();
+      case Input.Tick _ -> tick();
+      case Input.Stopping _ -> lifecycle.leave();
+      case Input.Flush _ -> flush();
+      case Input.BackgroundStep _ -> backgroundStep();
     }
     return effects.drain();
   }
@@ -281,20 +281,20 @@ public final class ClusterNode {
       case Message.FailoverWaits(List<String> reasons) -> waits.received(reasons);
       case Message.ReplicaRequests requests -> primaries.redundancy().requested(from, requests);
       case Message.ReplicaDecisions decisions -> primaries.decided(from, decisions);
-      case Message.LimitRaised ignored -> primaries.limitRaised(from);
+      case Message.LimitRaised _ -> primaries.limitRaised(from);
       case Message.Unused(int shard) -> primaries.offered(from, shard);
       case Message.Query query -> router.queries().received(from, query);
       case Message.Answer answer -> router.queries().received(from, answer);
       case Message.Busy report -> router.queries().received(from, report);
       case Message.Gossip(byte[] payload) -> receivedGossip(from, payload);
-      case Message.Ping ignored -> {}
-      case Message.Pong ignored -> {}
-      case Message.MemoryReport ignored -> {}
-      case Message.Alive ignored -> {}
-      case Message.Segment ignored -> {}
-      case Message.Hello ignored -> {}
-      case Message.Table ignored -> {}
-      case Message.Proposal ignored -> {}
+      case Message.Ping _ -> {}
+      case Message.Pong _ -> {}
+      case Message.MemoryReport _ -> {}
+      case Message.Alive _ -> {}
+      case Message.Segment _ -> {}
+      case Message.Hello _ -> {}
+      case Message.Table _ -> {}
+      case Message.Proposal _ -> {}
     }
   }
 

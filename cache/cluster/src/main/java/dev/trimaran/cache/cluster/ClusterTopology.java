@@ -93,7 +93,7 @@ record ClusterTopology(List<SlotRange> ranges, List<RedisShard> redisShards) {
     List<SlotRange> ranges = ranges(table, endpoints);
     Map<Endpoint, List<SlotRange>> byMaster = new LinkedHashMap<>();
     ranges.forEach(
-        range -> byMaster.computeIfAbsent(range.master(), unused -> new ArrayList<>()).add(range));
+        range -> byMaster.computeIfAbsent(range.master(), _ -> new ArrayList<>()).add(range));
     List<Endpoint> withoutSlots =
         table.nodes().values().stream()
             .filter(node ->

@@ -197,7 +197,7 @@ public final class CacheNode implements AutoCloseable {
     Tls.Builder builder = Tls.builder().identity(files.certificate(), files.key()).autoReload();
     files.clientAuthority().ifPresent(builder::trust);
     Tls tls = builder.load();
-    var unused =
+    var _ =
         loop.scheduleWithFixedDelay(
             () -> TlsAcceptor.reloadInBackground(tls), 1, 1, TimeUnit.SECONDS);
     return new ListenerTls(

@@ -54,7 +54,7 @@ final class CacheEdgeCasesTest {
             () -> cache.putIfAbsent("new", TOO_LARGE),
             () -> cache.putAll(Map.of("kept", TOO_LARGE)),
             () -> cache.putAll(Map.of("kept", "new", "new", TOO_LARGE), Duration.ofHours(1)),
-            () -> cache.compute("kept", unused -> Optional.of(TOO_LARGE)));
+            () -> cache.compute("kept", _ -> Optional.of(TOO_LARGE)));
 
     for (Runnable write : writes) {
       assertThatThrownBy(write::run)
@@ -66,8 +66,8 @@ final class CacheEdgeCasesTest {
 
   @Test
   void aLoadedValueThatIsTooLargeIsReturnedAndNotStored() {
-    assertThat(cache.getOrLoad("loaded", unused -> TOO_LARGE)).isEqualTo(TOO_LARGE);
-    assertThat(cache.getOrLoad("loaded", unused -> "small")).isEqualTo("small");
+    assertThat(cache.getOrLoad("loaded", _ -> TOO_LARGE)).isEqualTo(TOO_LARGE);
+    assertThat(cache.getOrLoad("loaded", _ -> "small")).isEqualTo("small");
   }
 
   @Test
@@ -76,7 +76,7 @@ final class CacheEdgeCasesTest {
       cache.clear();
       cache.put("a", "v", ttl);
       cache.putAll(Map.of("b", "v"), ttl);
-      cache.getOrRefresh("c", ttl.minusDays(1), ttl, unused -> "v");
+      cache.getOrRefresh("c", ttl.minusDays(1), ttl, _ -> "v");
       cache.put("d", "v");
       cache.expire("d", ttl);
       for (String key : List.of("a", "b", "c", "d")) {
@@ -91,10 +91,10 @@ final class CacheEdgeCasesTest {
   @Test
   void aBadDurationIsRejectedBeforeTheLoaderRuns() {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> cache.getOrLoad("k", Duration.ZERO, unused -> fail("it has run")));
+        .isThrownBy(() -> cache.getOrLoad("k", Duration.ZERO, _ -> fail("it has run")));
     assertThatIllegalArgumentException()
-        .isThrownBy(() ->
-            cache.getOrRefresh("k", FOREVER.negated(), FOREVER, unused -> fail("it has run")));
+        .isThrownBy(
+            () -> cache.getOrRefresh("k", FOREVER.negated(), FOREVER, _ -> fail("it has run")));
   }
 
   @Test
@@ -124,9 +124,9 @@ final class CacheEdgeCasesTest {
     Cache<String, String> closed = Cache.start(CacheSettings.ofStrings().withDatabases(2));
     Cache<String, String> other = closed.database(1, Codec.strings(), Codec.strings());
     other.close();
-    assertThatIllegalStateException().isThrownBy(() -> other.listen(unused -> {}));
+    assertThatIllegalStateException().isThrownBy(() -> other.listen(_ -> {}));
     closed.close();
-    assertThatIllegalStateException().isThrownBy(() -> closed.listen(unused -> {}));
+    assertThatIllegalStateException().isThrownBy(() -> closed.listen(_ -> {}));
   }
 
   @Test

@@ -67,12 +67,12 @@ final class CacheInJavaTest {
       images.listen(event -> {
         switch (event) {
           case CacheEvent.Created<Long, byte[]> created -> index.add(created.key());
-          case CacheEvent.Updated<Long, byte[]> ignored -> {}
+          case CacheEvent.Updated<Long, byte[]> _ -> {}
           case CacheEvent.Removed<Long, byte[]> removed -> index.remove(removed.key());
           case CacheEvent.Expired<Long, byte[]> expired -> index.remove(expired.key());
           case CacheEvent.Evicted<Long, byte[]> evicted -> index.remove(evicted.key());
-          case CacheEvent.Cleared<Long, byte[]> ignored -> index.clear();
-          case CacheEvent.Lost<Long, byte[]> ignored -> index.clear();
+          case CacheEvent.Cleared<Long, byte[]> _ -> index.clear();
+          case CacheEvent.Lost<Long, byte[]> _ -> index.clear();
         }
       });
       images.put(1L, new byte[1000]);

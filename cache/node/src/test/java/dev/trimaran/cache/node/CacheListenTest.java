@@ -57,8 +57,7 @@ final class CacheListenTest {
         throw new IllegalArgumentException("a listener that fails, as it should in this test");
       });
       cache.listen(event -> {
-        if (event
-                instanceof CacheEvent.Created<String, String>(String key, Optional<String> ignored)
+        if (event instanceof CacheEvent.Created<String, String>(String key, Optional<String> _)
             && !key.startsWith("copy of ")) {
           cache.put("copy of " + key, Thread.currentThread().getName());
         }

@@ -98,10 +98,10 @@ final class CacheLoadTest {
             threads.submit(() ->
                 cache.getOrLoad(
                     mine,
-                    unused -> {
+                    _ -> {
                       begun.countDown();
                       Await.until("all loads have started", () -> begun.getCount() == 0);
-                      return cache.getOrLoad((mine + 1) % keys, ignored -> "late");
+                      return cache.getOrLoad((mine + 1) % keys, _ -> "late");
                     })));
       }
       for (Future<String> answer : answers) {
@@ -110,7 +110,7 @@ final class CacheLoadTest {
             .isInstanceOf(IllegalStateException.class)
             .hasMessageContaining("deadlock while loading the key");
       }
-      assertThat(cache.getOrLoad(0L, unused -> "sound")).isEqualTo("sound");
+      assertThat(cache.getOrLoad(0L, _ -> "sound")).isEqualTo("sound");
     }
   }
 
@@ -120,7 +120,7 @@ final class CacheLoadTest {
       Duration second = Duration.ofSeconds(1);
       assertThatThrownBy(() ->
               cache.getOrRefresh(
-                  1L, second, second.multipliedBy(9), key -> cache.getOrLoad(key, unused -> "x")))
+                  1L, second, second.multipliedBy(9), key -> cache.getOrLoad(key, _ -> "x")))
           .hasMessageContaining("deadlock while loading the key '1'");
     }
   }
@@ -303,7 +303,7 @@ final class CacheLoadTest {
       String loaded =
           fixture.cache.getOrLoad(
               "k",
-              unused -> {
+              _ -> {
                 fixture.nowMs = lateMs;
                 return "late";
               });

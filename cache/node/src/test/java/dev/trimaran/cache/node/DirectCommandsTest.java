@@ -61,7 +61,7 @@ final class DirectCommandsTest {
           cache.putIfAbsent("b", "v");
           cache.putAll(Map.of("c", "v"));
           cache.putAll(Map.of("d", "v"), HOUR);
-          cache.compute("e", unused -> Optional.of("v"));
+          cache.compute("e", _ -> Optional.of("v"));
           cache.getOrLoad("f", key -> key);
           cache.getOrRefresh("g", Duration.ofMinutes(1), HOUR, key -> key);
           cache.remove("a");
@@ -138,7 +138,7 @@ final class DirectCommandsTest {
   @Test
   void writersAreThrottledWhileAListenerIsBehind() {
     CompletableFuture<Void> released = new CompletableFuture<>();
-    cache.listen(unused -> released.join());
+    cache.listen(_ -> released.join());
     cache.putAll(Map.of("a", "v", "b", "v", "c", "v"));
     Set<Thread> threads = recordWritingThreads();
     cache.put("k", "v");

@@ -80,8 +80,8 @@ final class DirectReadsTest {
     assertThat(cache.get("k")).contains("v");
     assertThat(cache.get(longKey)).contains(longValue);
     assertThat(cache.getAll(List.of("k", ""))).isEqualTo(Map.of("k", "v", "", ""));
-    assertThat(cache.getOrLoad("k", unused -> fail("loaded"))).isEqualTo("v");
-    assertThat(cache.getOrRefresh("k", SECOND, HOUR, unused -> fail("loaded"))).isEqualTo("v");
+    assertThat(cache.getOrLoad("k", _ -> fail("loaded"))).isEqualTo("v");
+    assertThat(cache.getOrRefresh("k", SECOND, HOUR, _ -> fail("loaded"))).isEqualTo("v");
     assertThat(cache.contains("set")).isTrue();
     assertThat(cache.timeToLive("ttl")).contains(Duration.ofMillis(500));
     assertThat(cache.timeToLive("k")).isEmpty();
@@ -106,7 +106,7 @@ final class DirectReadsTest {
 
   @Test
   void aStaleValueStartsARefresh() {
-    cache.getOrRefresh("k", SECOND, HOUR, unused -> "old");
+    cache.getOrRefresh("k", SECOND, HOUR, _ -> "old");
     fixture.nowMs += SECOND.toMillis();
     CompletableFuture<String> loading = new CompletableFuture<>();
     assertThat(cache.getOrRefresh("k", SECOND, HOUR, key -> "" + loading.complete(key)))

@@ -97,13 +97,12 @@ final class EmbeddedLincheckTest {
 
     @Operation
     public String getOrLoad(@Param(name = "key") int key, @Param(name = "value") int value) {
-      return cache.getOrLoad("" + key, unused -> "" + value);
+      return cache.getOrLoad("" + key, _ -> "" + value);
     }
 
     @Operation
     public String getOrRefresh(@Param(name = "key") int key, @Param(name = "value") int value) {
-      return cache.getOrRefresh(
-          "" + key, Duration.ofHours(1), Duration.ofDays(1), unused -> "" + value);
+      return cache.getOrRefresh("" + key, Duration.ofHours(1), Duration.ofDays(1), _ -> "" + value);
     }
   }
 

@@ -103,7 +103,7 @@ final class EventDeliveryTest {
 
   @Test
   void anErrorOrAnInterruptInAListenerDoesNotEndTheDelivery() throws InterruptedException {
-    delivery.add(unused -> {
+    delivery.add(_ -> {
       Thread.currentThread().interrupt();
       throw new AssertionError("a failure in a listener");
     });

@@ -104,13 +104,13 @@ final class LoadLogTest {
       assertThat(client.ask("DBSIZE")).isEqualTo(":2");
       cut(".log", first);
       client.send("WATCH second", "MULTI", "PING", "DEBUG LOADAOF", "EXEC");
-      assertThat(Stream.of(1, 2, 3, 4, 5, 6, 7).map(unused -> line(client)))
+      assertThat(Stream.of(1, 2, 3, 4, 5, 6, 7).map(_ -> line(client)))
           .endsWith("*2", "+PONG", "-ERR DEBUG LOADAOF is not allowed in transactions");
       client.ask("WATCH second");
       assertThat(client.ask("DEBUG LOADAOF")).isEqualTo("+OK");
       assertThat(client.ask("DBSIZE")).isEqualTo(":1");
       client.send("MULTI", "PING", "EXEC");
-      assertThat(Stream.of(1, 2, 3).map(unused -> line(client))).endsWith("*-1");
+      assertThat(Stream.of(1, 2, 3).map(_ -> line(client))).endsWith("*-1");
     }
   }
 

@@ -51,7 +51,7 @@ public final class SequentialCache {
 
   /** The new TTL is longer than any scenario. */
   public boolean extendTtl(int key) {
-    return keys.computeIfPresent(key, (unused, old) -> new Entry(old.value(), false)) != null;
+    return keys.computeIfPresent(key, (_, old) -> new Entry(old.value(), false)) != null;
   }
 
   public String compute(int key, int value) {

@@ -35,7 +35,7 @@ final class WaitForLogTest {
   /** Wraps a disk or a file, so that syncs go to {@link #heldSyncs}. */
   private <T> T intercepted(Class<T> type, T target) {
     InvocationHandler handler =
-        (unused, method, arguments) -> {
+        (_, method, arguments) -> {
           if (holdsSyncs && target instanceof DiskFile file && method.getName().equals("sync")) {
             heldSyncs.add(() -> file.sync((Completion) arguments[0]));
             return null;

@@ -51,7 +51,7 @@ final class AlteredServer implements AutoCloseable {
             .getOutputStream()
             .write(encode(reply(server, words)).getBytes(StandardCharsets.ISO_8859_1));
       }
-    } catch (IOException | JedisConnectionException ignored) {
+    } catch (IOException | JedisConnectionException _) {
       // The client, the server or the test has finished.
     }
   }

@@ -27,7 +27,7 @@ final class Contents {
       for (String key : keys) {
         String type = String.valueOf(types.get(key));
         Object value =
-            values.computeIfAbsent(key, unused -> collection(client, key, type, hasFieldTtls));
+            values.computeIfAbsent(key, _ -> collection(client, key, type, hasFieldTtls));
         contents.put(database + " " + key, type + " " + value + " expires " + expiryTimes.get(key));
       }
     }
@@ -53,8 +53,7 @@ final class Contents {
   /** Parses the scores, because the servers print them with different numbers of digits. */
   private static Object sortedSet(Client client, String key) {
     Map<String, Object> scores = pairs(client.call("ZRANGE", key, "0", "-1", "WITHSCORES"));
-    scores.replaceAll(
-        (unused, score) -> Double.valueOf(score.toString().replace("inf", "Infinity")));
+    scores.replaceAll((_, score) -> Double.valueOf(score.toString().replace("inf", "Infinity")));
     return scores;
   }
 

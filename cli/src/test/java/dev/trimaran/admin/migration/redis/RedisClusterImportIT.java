@@ -52,7 +52,7 @@ class RedisClusterImportIT {
 
   /** Changes keys at random, and leaves none that could expire during a comparison. */
   private void change(Client writer) {
-    IntStream.range(0, 1000).forEach(unused -> SampleData.change(writer, random));
+    IntStream.range(0, 1000).forEach(_ -> SampleData.change(writer, random));
     for (int database : List.of(9, 3, 0)) {
       writer.run("SELECT " + database);
       writer.repeat(200, "PEXPIRE string:# 100000000");

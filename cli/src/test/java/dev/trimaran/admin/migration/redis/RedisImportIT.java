@@ -66,10 +66,10 @@ class RedisImportIT {
     Random random = SampleData.random();
     try (Client writer = new Client(address)) {
       command.await(() -> {
-        IntStream.range(0, 50).forEach(unused -> SampleData.change(writer, random));
+        IntStream.range(0, 50).forEach(_ -> SampleData.change(writer, random));
         return command.err().contains("following changes");
       });
-      IntStream.range(0, 5000).forEach(unused -> SampleData.change(writer, random));
+      IntStream.range(0, 5000).forEach(_ -> SampleData.change(writer, random));
       // Removes the keys that would expire while the test compares the servers.
       for (int database : List.of(0, 3, 9)) {
         writer.run("SELECT " + database);

@@ -36,7 +36,7 @@ public final class EmbeddedCluster implements AutoCloseable {
         nodes > 0 && nodes <= MAX_NODES, "a cluster must have 1 to " + MAX_NODES + " nodes");
     this.directory = directory;
     this.ids = IntStream.rangeClosed(1, nodes).mapToObj(NodeId::new).toList();
-    this.names = ids.stream().map(unused -> InProcessServerBuilder.generateName()).toList();
+    this.names = ids.stream().map(_ -> InProcessServerBuilder.generateName()).toList();
     this.running = new EmbeddedNode[nodes];
   }
 

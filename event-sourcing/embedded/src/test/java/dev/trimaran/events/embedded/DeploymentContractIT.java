@@ -66,7 +66,7 @@ class DeploymentContractIT {
   }
 
   private List<Action> decide(Input<Event> input, int state) {
-    if (input instanceof Input.Happened(Placed ignored)) {
+    if (input instanceof Input.Happened(Placed _)) {
       return List.of(new Action.Remind("due", Duration.ZERO));
     }
     inputs.add(input instanceof Input.Happened<Event>(Event event) ? event.order() : "deadline");

@@ -105,7 +105,7 @@ class ErasedDataIT {
 
   /** Records a call, and blocks until the test releases it a second after the erasure. */
   private void call(String worker, Registered event) {
-    calls.computeIfAbsent(worker, unused -> new CopyOnWriteArrayList<>()).add(event.email());
+    calls.computeIfAbsent(worker, _ -> new CopyOnWriteArrayList<>()).add(event.email());
     proceed.join();
   }
 
@@ -173,7 +173,7 @@ class ErasedDataIT {
         Projection.named("retry").independentStreams().on(Registered.class, (event, db) -> fail());
     catchUp(failing);
     background(() -> projector().retry(projection("retry"), "a"));
-    try (var unused = process(store, "backlog", Registered.class, event -> fail())) {
+    try (var _ = process(store, "backlog", Registered.class, event -> fail())) {
       reason(WorkerAdmin.processes(log), "backlog");
     }
     process(store, "backlog", Registered.class, event -> call("backlog", event));

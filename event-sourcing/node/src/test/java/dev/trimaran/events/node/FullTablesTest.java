@@ -82,7 +82,7 @@ class FullTablesTest {
     return new EventCommand.Append(
         0,
         IntStream.range(0, count)
-            .mapToObj(unused ->
+            .mapToObj(_ ->
                 new StreamAppend(prefix + ids, ExpectedRevision.ANY, List.of(event("t", DATA))))
             .toList(),
         null);

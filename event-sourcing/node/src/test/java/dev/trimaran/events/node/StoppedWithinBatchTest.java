@@ -61,7 +61,7 @@ final class StoppedWithinBatchTest {
             new EventId(1, 1), "t", ContentType.BINARY, new byte[0], new byte[0], List.of());
     var write = new StreamAppend("a", ExpectedRevision.ANY, List.of(event));
     var append = new EventCommand.Append(0, List.of(write), null);
-    var unused =
+    var _ =
         ((EventMachine) node.heads())
             .apply(node.raft().applied() + 1, 1, CommandCodec.encode(append));
   }

@@ -91,7 +91,7 @@ public final class EventStore implements AutoCloseable {
    * then the log.
    */
   public static EventStore over(EventLog log, EventSerializer events) {
-    var unused = events.conversions(); // Throws if two classes have the same type name.
+    var _ = events.conversions(); // Throws if two classes have the same type name.
     return new EventStore(
         log,
         events,
@@ -361,8 +361,7 @@ public final class EventStore implements AutoCloseable {
   public <S, E> S state(Query query, Decider<?, S, E> decider) {
     return decide(
             query,
-            Decider.<Query, S, E>of(
-                decider.initial(), (unused, state) -> List.of(), decider::evolve),
+            Decider.<Query, S, E>of(decider.initial(), (_, state) -> List.of(), decider::evolve),
             query)
         .state();
   }

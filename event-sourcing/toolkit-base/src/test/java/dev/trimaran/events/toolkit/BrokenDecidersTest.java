@@ -50,10 +50,7 @@ class BrokenDecidersTest {
   record Refund(String order) {}
 
   private static final Decider<Integer, Integer, Shared> CAKE =
-      Decider.of(
-          0,
-          (people, unused) -> List.of(new Shared(people)),
-          (unused, event) -> 12 / event.people());
+      Decider.of(0, (people, _) -> List.of(new Shared(people)), (_, event) -> 12 / event.people());
 
   private final EventStore store =
       EventStore.over(
@@ -81,7 +78,7 @@ class BrokenDecidersTest {
     Decider<Input<Paid>, Integer, Action> shipping =
         Decider.of(
             0,
-            (input, unused) ->
+            (input, _) ->
                 switch (input) {
                   case Happened(Paid(String order)) -> List.of(new Send("order", new Ship(order)));
                   case Refused(Ship(String order), var reason) ->
@@ -95,15 +92,15 @@ class BrokenDecidersTest {
             Ship.class,
             Decider.<Ship, Integer, Object>of(
                 0,
-                (ship, unused) -> {
-                  var ignored = step.get();
+                (ship, _) -> {
+                  var _ = step.get();
                   return List.of(new Shipped(ship.order()));
                 },
-                (count, unused) -> count))
+                (count, _) -> count))
         .commands(
             Refund.class,
             Decider.<Refund, Integer, Object>of(
-                0, (refund, unused) -> List.of(new Refunded(refund.order())), (n, unused) -> n));
+                0, (refund, _) -> List.of(new Refunded(refund.order())), (n, _) -> n));
   }
 
   private static void run(ProcessWorker<?, ?> worker) throws InterruptedException {
@@ -210,7 +207,7 @@ class BrokenDecidersTest {
   void aCommandOnAStreamWithAForeignEventNamesTheStream() throws Exception {
     store.append("order", ExpectedRevision.ANY, List.of(new Paid("1")));
     Decider<Input<Paid>, Integer, Action> sending =
-        Decider.of(0, (input, unused) -> List.of(new Send("order", new Ship("1"))), (n, _) -> n);
+        Decider.of(0, (input, _) -> List.of(new Send("order", new Ship("1"))), (n, _) -> n);
     Decider<Ship, Integer, Shipped> counting =
         Decider.of(0, (ship, count) -> List.of(), (count, shipped) -> count + 1);
     var definition =
@@ -230,7 +227,7 @@ class BrokenDecidersTest {
       Decider<Input<Paid>, Integer, Action> counting =
           Decider.of(
               0,
-              (input, unused) ->
+              (input, _) ->
                   input instanceof Happened<Paid>(Paid paid)
                       ? List.of(new Remember(paid))
                       : List.of(),

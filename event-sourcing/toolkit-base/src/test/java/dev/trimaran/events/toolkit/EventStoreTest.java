@@ -111,7 +111,7 @@ class EventStoreTest {
     var rival =
         Decider.<Book, Integer, Seating>of(
             0,
-            (book, unused) -> {
+            (book, _) -> {
               var faster = new Seating.Booked(book.show(), 0);
               store.append("show-1", ExpectedRevision.ANY, List.of(faster));
               return List.of(new Seating.Booked(book.show(), book.seat()));
@@ -162,8 +162,7 @@ class EventStoreTest {
       log.append(Append.to("door", ExpectedRevision.ANY, List.of(passed)));
     }
     var entries =
-        Decider.<String, Integer, Door>of(
-            0, (unused, ignored) -> List.of(), (entered, door) -> entered + 1);
+        Decider.<String, Integer, Door>of(0, (_, _) -> List.of(), (entered, door) -> entered + 1);
 
     Query entered = Query.types(Door.Entered.class);
     assertThat(EventStore.over(log, events).decide(entered, entries, "count").state()).isEqualTo(1);
@@ -176,7 +175,7 @@ class EventStoreTest {
     var pair =
         Decider.<Book, Integer, Seating>of(
             0,
-            (book, unused) ->
+            (book, _) ->
                 List.of(
                     new Seating.Booked(book.show(), book.seat()),
                     new Seating.Booked(book.show(), book.seat() + 1)),

@@ -76,7 +76,7 @@ class ExtremeDurationsTest {
     Decider<Input<Rung>, Integer, Action> waiting =
         Decider.of(
             0,
-            (input, unused) -> {
+            (input, _) -> {
               if (input instanceof Input.Expired<Rung>(var process, String deadline)) {
                 expired.add(deadline);
                 return List.of();

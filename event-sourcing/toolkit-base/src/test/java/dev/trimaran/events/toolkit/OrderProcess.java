@@ -48,7 +48,7 @@ final class OrderProcess {
   static final Decider<Order, Integer, OrderEvent> ORDER =
       Decider.of(
           0,
-          (command, unused) ->
+          (command, _) ->
               switch (command) {
                 case Order.Place(String order) -> List.of(new Placed(order));
                 case Order.Pay(String order) -> List.of(new Paid(order));
@@ -75,7 +75,7 @@ final class OrderProcess {
       definition(
           Decider.of(
               0,
-              (input, unused) -> List.of(new Send("order-1", new Order.Ship(TOO_HEAVY))),
+              (input, _) -> List.of(new Send("order-1", new Order.Ship(TOO_HEAVY))),
               (s, action) -> s));
 
   /** Tries to ship an order as soon as it is placed. Shipping an unpaid order is rejected. */
@@ -84,7 +84,7 @@ final class OrderProcess {
               "payment",
               Decider.of(
                   0,
-                  (input, unused) ->
+                  (input, _) ->
                       input instanceof Happened<OrderEvent>(Placed(String order))
                           ? List.of(new Send("order-" + order, new Order.Ship(order)))
                           : List.of(),
@@ -108,7 +108,7 @@ final class OrderProcess {
     return definition(
         Decider.of(
             0,
-            (input, unused) -> {
+            (input, _) -> {
               if (input.equals(new Happened<OrderEvent>(new Placed(broken)))) {
                 throw new IllegalStateException("cannot do that");
               }
@@ -126,11 +126,11 @@ final class OrderProcess {
 
   private static List<Action> react(Input<OrderEvent> input, String deadline) {
     return switch (input) {
-      case Happened(Placed ignored) -> List.of(new Remind(deadline, Duration.ofDays(1)));
+      case Happened(Placed _) -> List.of(new Remind(deadline, Duration.ofDays(1)));
       case Happened(Paid(String order)) ->
           List.of(new Send("order-" + order, new Order.Ship(order)));
-      case Happened(Shipped ignored) -> List.of(new End());
-      case Happened(Cancelled ignored) -> List.of(new End());
+      case Happened(Shipped _) -> List.of(new End());
+      case Happened(Cancelled _) -> List.of(new End());
       case Expired(String order, String name) when name.equals(deadline) ->
           List.of(new Send("order-" + order, new Order.Cancel(order)), new End());
       case Expired(var process, String name) ->

@@ -50,7 +50,7 @@ class ProcessListenerTest {
               "shipping",
               Decider.<Input<Paid>, Integer, Action>of(
                   0,
-                  (input, unused) -> {
+                  (input, _) -> {
                     if (input instanceof Input.Happened<Paid>(Paid(String order))
                         && order.equals("bad")) {
                       throw new NullPointerException("street");
@@ -76,7 +76,7 @@ class ProcessListenerTest {
   @Test
   void aWorkerReportsAFailedRead() throws Exception {
     log.answersNoQuery = true;
-    try (var unused = store.worker(SHIPPING).start()) {
+    try (var _ = store.worker(SHIPPING).start()) {
       assertThat(heard.take()).isEqualTo("shipping failed: no leader");
     }
   }

@@ -163,9 +163,7 @@ class ProcessRecoveryTest {
     return ProcessDefinition.<Integer, OrderEvent>of(
             name,
             Decider.of(
-                0,
-                (input, unused) -> List.of(new Action.Send("order-1", command)),
-                (n, action) -> n))
+                0, (input, _) -> List.of(new Action.Send("order-1", command)), (n, action) -> n))
         .follows(Placed.class, Placed::order)
         .commands(Order.class, OrderProcess.ORDER);
   }
@@ -234,11 +232,11 @@ class ProcessRecoveryTest {
     Decider<Input<OrderEvent>, Integer, Action> canceling =
         Decider.of(
             0,
-            (input, unused) ->
+            (input, _) ->
                 switch (input) {
-                  case Input.Happened(Placed ignored) ->
+                  case Input.Happened(Placed _) ->
                       List.of(new Action.Remind("payment", Duration.ofDays(1)));
-                  case Input.Happened(Paid ignored) ->
+                  case Input.Happened(Paid _) ->
                       List.of(new Action.Cancel("payment"), new Action.Cancel("never set"));
                   case Input.Expired(String order, var deadline) ->
                       List.of(new Action.Send("order-" + order, new Order.Cancel(order)));
@@ -273,7 +271,7 @@ class ProcessRecoveryTest {
     Decider<Input<OrderEvent>, Integer, Action> endless =
         Decider.of(
             0,
-            (input, unused) -> {
+            (input, _) -> {
               throw new StackOverflowError("round and round");
             },
             (n, action) -> n);

@@ -326,7 +326,7 @@ class SnapshotsTest {
     Decider<Integer, Loose, Deposited> loose =
         Decider.of(
             new Loose(0L),
-            (amount, unused) -> List.of(new Deposited(amount)),
+            (amount, _) -> List.of(new Deposited(amount)),
             (state, event) -> new Loose((Long) state.total() + event.amount()));
     EventStore keeping = plain.keeping(Snapshots.of(Loose.class, SnapshotPolicy.everyEvents(1)));
     for (int i = 1; i < 4; i++) {

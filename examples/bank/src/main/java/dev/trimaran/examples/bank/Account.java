@@ -57,7 +57,7 @@ record Account(boolean open, long balance) {
 
   static Account evolve(Account account, Event event) {
     return switch (event) {
-      case Opened ignored -> new Account(true, 0);
+      case Opened _ -> new Account(true, 0);
       case Deposited(long cents) -> new Account(account.open, account.balance + cents);
       case Withdrawn(long cents) -> new Account(account.open, account.balance - cents);
     };

@@ -144,11 +144,11 @@ public final class EventClient {
   }
 
   public void delete(DeleteReq request) {
-    var unused = streamsWithDeadline().delete(request);
+    var _ = streamsWithDeadline().delete(request);
   }
 
   public void tombstone(TombstoneReq request) {
-    var unused = streamsWithDeadline().tombstone(request);
+    var _ = streamsWithDeadline().tombstone(request);
   }
 
   private OperationsGrpc.OperationsBlockingStub operations() {

@@ -114,8 +114,8 @@ public final class EventConnection {
     boolean hasResponse = false;
     for (int i = 0; i < addresses.size(); i++) {
       String address = addresses.get(i);
-      RetryPolicy once = RetryPolicy.oneRound(ignored -> false);
-      switch (call(List.of(address), ignored -> {}, once, client -> work.apply(address, client))) {
+      RetryPolicy once = RetryPolicy.oneRound(_ -> false);
+      switch (call(List.of(address), _ -> {}, once, client -> work.apply(address, client))) {
         case CallOutcome.Succeeded<T> succeeded -> {
           results.put(address, succeeded.value());
           hasResponse = true;
@@ -159,7 +159,7 @@ public final class EventConnection {
   private ManagedChannel open(String address) {
     try {
       return EventClient.channel(address, config.credentials());
-    } catch (IllegalArgumentException ignored) {
+    } catch (IllegalArgumentException _) {
       throw Failures.mentioning(
           TrimaranException.invalid(
               "BAD_ENDPOINT",

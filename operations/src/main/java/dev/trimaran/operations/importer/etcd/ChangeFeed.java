@@ -66,7 +66,7 @@ final class ChangeFeed implements AutoCloseable {
       Buffer current = buffer == null ? open(client) : buffer;
       try {
         return current.take();
-      } catch (InterruptedException ignored) {
+      } catch (InterruptedException _) {
         throw ImportJob.interrupted();
       } finally {
         if (current.isExhausted()) {

@@ -50,7 +50,7 @@ final class LeaseMirror implements AutoCloseable {
     this.source = source;
     this.target = target;
     long millis = RENEWAL_CHECK_INTERVAL.toMillis();
-    var unused =
+    var _ =
         renewals.scheduleWithFixedDelay(
             () -> renew(Held::isDue), millis, millis, TimeUnit.MILLISECONDS);
   }
@@ -137,7 +137,7 @@ final class LeaseMirror implements AutoCloseable {
 
   /** Renews every lease, so that its holder has a full TTL in which to reach the target. */
   void renewAll() {
-    renew(ignored -> true);
+    renew(_ -> true);
     check();
   }
 

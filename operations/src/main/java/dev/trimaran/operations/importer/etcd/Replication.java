@@ -98,11 +98,11 @@ final class Replication {
   /** Replays changes until the cutover, and returns the source's revision that the target has. */
   private long follow(long revision) {
     try (var feed = new ChangeFeed(source, revision, job.source().config().timeout(), false)) {
-      catchUp(feed, ignored -> {});
+      catchUp(feed, _ -> {});
       long listedNanos = System.nanoTime();
       while (!job.awaitCutover(POLL_INTERVAL)) {
         passes = 0;
-        catchUp(feed, ignored -> {});
+        catchUp(feed, _ -> {});
         job.progress().status("following: the target has the source's revision " + feed.revision());
         if (System.nanoTime() - listedNanos >= LEASE_LIST_INTERVAL.toNanos()) {
           leases.synchronize();
@@ -110,7 +110,7 @@ final class Replication {
           listedNanos = System.nanoTime();
         }
       }
-      catchUp(feed, ignored -> {});
+      catchUp(feed, _ -> {});
       return feed.revision();
     }
   }

@@ -150,7 +150,7 @@ final class Store implements AutoCloseable {
   Optional<RangeResponse> readUnlessCompacted(RangeRequest request) {
     try {
       return page(request.toBuilder().setLimit(1).build());
-    } catch (OutOfSyncException ignored) {
+    } catch (OutOfSyncException _) {
       return Optional.empty();
     }
   }

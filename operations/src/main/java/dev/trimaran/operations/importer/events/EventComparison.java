@@ -145,7 +145,7 @@ final class EventComparison {
     } else {
       // Release 0.3.0 copied such metadata, and may have begun this import.
       IgnoredMetadata.reason(original)
-          .filter(ignored -> !IgnoredMetadata.isReplaced(sourceStore, original))
+          .filter(_ -> !IgnoredMetadata.isReplaced(sourceStore, original))
           .ifPresent(reason ->
               onDifference.accept(original.name(), reason + "; set valid metadata in the source"));
     }

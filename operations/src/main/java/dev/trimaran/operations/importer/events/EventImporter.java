@@ -101,7 +101,7 @@ public final class EventImporter {
     SystemStreams.lostCategories(source)
         .ifPresent(reason -> unsupported.definition("the configuration of $by_category", reason));
     var groups = new GroupCopier(source, target, unsupported);
-    var unused = groups.supportedGroups(); // Reports an unsupported group before the long copy.
+    var _ = groups.supportedGroups(); // Reports an unsupported group before the long copy.
     var events = new EventCopier(source, target, job.source().toString(), unsupported, guard);
     long before = events.total();
     LogPosition resumedAt = events.position();
@@ -115,7 +115,7 @@ public final class EventImporter {
                 Unit.EVENTS));
     for (boolean isLast = !job.follows(); !isLast; ) {
       isLast = job.awaitCutover(POLL_INTERVAL);
-      events.catchUp(ignored -> {});
+      events.catchUp(_ -> {});
       job.progress().status("following: " + events.total() + " events imported");
     }
     events.finish();

@@ -117,7 +117,7 @@ final class GroupCopier {
         target.call(channel -> {
           delete(channel, options);
           try {
-            var unused = stub(channel).create(CreateReq.newBuilder().setOptions(options).build());
+            var _ = stub(channel).create(CreateReq.newBuilder().setOptions(options).build());
             return Optional.empty();
           } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() == Status.Code.INVALID_ARGUMENT
@@ -139,7 +139,7 @@ final class GroupCopier {
       options.setStreamIdentifier(group.getStream().getStreamIdentifier());
     }
     try {
-      var unused = stub(channel).delete(DeleteReq.newBuilder().setOptions(options).build());
+      var _ = stub(channel).delete(DeleteReq.newBuilder().setOptions(options).build());
     } catch (StatusRuntimeException e) {
       if (!CallFailure.kind(e).equals("persistent-subscription-does-not-exist")) {
         throw e;
@@ -165,7 +165,7 @@ final class GroupCopier {
                         .setData(ByteString.copyFromUtf8(name))));
       }
       var request = AppendEventsRequest.newBuilder().addWrites(append).build();
-      var unused =
+      var _ =
           target.call(channel ->
               target.withTimeout(EventLogGrpc.newBlockingStub(channel)).appendEvents(request));
       count += append.getEventsCount();
@@ -176,7 +176,7 @@ final class GroupCopier {
     if (count > 0) {
       // A group reads its parked messages when it starts, and an update restarts it.
       UpdateReq update = asUpdate(options);
-      var unused = target.call(channel -> stub(channel).update(update));
+      var _ = target.call(channel -> stub(channel).update(update));
     }
     return count;
   }

@@ -60,7 +60,7 @@ final class ImportedErasures {
     hasMasterKey =
         call(client -> {
           try {
-            client.exportKeys().forEachRemaining(unused -> {});
+            client.exportKeys().forEachRemaining(_ -> {});
             return true;
           } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() != Status.Code.FAILED_PRECONDITION

@@ -18,7 +18,7 @@ final class LogCursor {
 
   /** Creates a cursor whose first event is the first one after {@code position}. */
   LogCursor(StoreClient store, LogPosition position) {
-    this(store, position, ignored -> {});
+    this(store, position, _ -> {});
   }
 
   /**

@@ -230,7 +230,7 @@ final class PostgresLog implements AutoCloseable {
       if (connection != null) {
         connection.close();
       }
-    } catch (SQLException ignored) {
+    } catch (SQLException _) {
       // The connection has only read.
     } finally {
       connection = null;

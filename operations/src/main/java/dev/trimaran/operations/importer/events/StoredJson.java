@@ -14,7 +14,7 @@ final class StoredJson {
   static JsonNode of(LogEvent event) {
     try {
       return JsonMapper.shared().readTree(event.content().getEvent().getData().toByteArray());
-    } catch (JacksonException ignored) {
+    } catch (JacksonException _) {
       return MissingNode.getInstance();
     }
   }

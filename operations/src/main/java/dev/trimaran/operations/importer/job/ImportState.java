@@ -78,7 +78,7 @@ public final class ImportState {
   public long number(String name) {
     try {
       return get(name).map(Long::parseLong).orElse(0L);
-    } catch (NumberFormatException ignored) {
+    } catch (NumberFormatException _) {
       throw unusable("is damaged: " + name + " is not a number");
     }
   }

@@ -87,7 +87,7 @@ public final class OwnedData {
   /** Takes over the existing data that {@link ImportJob#begin} has allowed the import to change. */
   public synchronized void begin(ImportState state, Inventory target) {
     if (overwrites || !existsFor(state)) {
-      replace(overwrites || state.isResumed() ? target : ignored -> {});
+      replace(overwrites || state.isResumed() ? target : _ -> {});
       state.save(Map.of(PRESENT, "1"));
     }
   }

@@ -49,7 +49,7 @@ public final class ImportReport {
    *     underscores
    */
   public synchronized void count(String name, long amount) {
-    facts.merge(name, amount, (old, ignored) -> (Long) old + amount);
+    facts.merge(name, amount, (old, _) -> (Long) old + amount);
   }
 
   /** Sets a field that is not a counter. The value is a string, number, boolean, list or map. */

@@ -69,7 +69,7 @@ public final class PostgresSource {
       throw malformed("must have a port between 1 and 65535");
     }
     String database = parts.group("database");
-    var unused = decode(database); // Only validates, because the driver decodes the name itself.
+    var _ = decode(database); // Only validates, because the driver decodes the name itself.
     var source = new PostgresSource(parts.group("host") + ":" + port + "/" + database);
     String user = parts.group("user");
     if (user != null) {
@@ -132,7 +132,7 @@ public final class PostgresSource {
   private static String decode(String text) {
     try {
       return URLDecoder.decode(text, UTF_8);
-    } catch (IllegalArgumentException ignored) {
+    } catch (IllegalArgumentException _) {
       throw malformed("has a % that is not followed by two hexadecimal digits");
     }
   }

@@ -153,7 +153,7 @@ final class KeyPass {
       }
     } catch (TrimaranException e) {
       throw isLarge || e.isTransient() ? e.withMessage(e.message() + " (at " + name + ")") : e;
-    } catch (OutOfMemoryError ignored) {
+    } catch (OutOfMemoryError _) {
       throw outOfMemory(name);
     }
   }

@@ -49,7 +49,7 @@ public final class RedisImporter {
             job.retrying(() -> connected((source, target) -> attempt(source, target, guards)))
                 .orElse(null);
       }
-    } catch (OutOfMemoryError ignored) {
+    } catch (OutOfMemoryError _) {
       throw KeyPass.outOfMemory("the keys of the source");
     }
     report.count("keys_written_or_deleted", repairedKeys);

@@ -182,7 +182,7 @@ final class SourceNodes implements AutoCloseable {
     Map<Server, List<byte[]>> groups = new LinkedHashMap<>();
     for (byte[] key : keys) {
       HostAndPort owner = slots.isEmpty() ? seed : slots.get(JedisClusterCRC16.getSlot(key));
-      groups.computeIfAbsent(primaries.get(owner), ignored -> new ArrayList<>()).add(key);
+      groups.computeIfAbsent(primaries.get(owner), _ -> new ArrayList<>()).add(key);
     }
     return groups;
   }

@@ -82,7 +82,7 @@ final class Synchronizer {
     copyLibraries();
     // Reading from a consumer group and acknowledging an entry both change the stream silently.
     repairs.visitSource(
-        ignored -> {
+        _ -> {
           job.progress().status("copying the consumer groups of streams");
           keepUp();
         },

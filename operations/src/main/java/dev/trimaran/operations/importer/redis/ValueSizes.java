@@ -34,8 +34,7 @@ final class ValueSizes {
 
   private static long[] fromLengths(Server server, List<byte[]> keys) {
     keys.forEach(key -> server.send("TYPE", (Object) key));
-    List<String> types =
-        keys.stream().map(ignored -> Server.text(server.replyOrRejection())).toList();
+    List<String> types = keys.stream().map(_ -> Server.text(server.replyOrRejection())).toList();
     for (int i = 0; i < keys.size(); i++) {
       server.send(LENGTH_COMMANDS.getOrDefault(types.get(i), "EXISTS"), (Object) keys.get(i));
     }

@@ -85,7 +85,7 @@ public record Fault(
               + " was started without --chaos",
           "if you can afford to lose its data, run trimaran down and then trimaran up --chaos");
     }
-    try (FileChannel ignored = cluster.lockFaults()) {
+    try (FileChannel _ = cluster.lockFaults()) {
       return inject(cluster, new NetworkFaults(cluster, dashboardPassword), skipped);
     }
   }

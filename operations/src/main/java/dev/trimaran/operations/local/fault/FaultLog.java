@@ -30,7 +30,7 @@ record FaultLog(Path directory) {
   private static List<?> read(Path file) {
     try {
       return JsonTrees.array(Files.readString(file));
-    } catch (IOException ignored) {
+    } catch (IOException _) {
       return List.of(); // A missing or damaged log must not prevent a fault from being healed.
     }
   }
@@ -50,7 +50,7 @@ record FaultLog(Path directory) {
             "seconds", entry.seconds()));
     try {
       WritableDirectory.writeReport(file, Json.write(entries));
-    } catch (IOException ignored) {
+    } catch (IOException _) {
       // The log is only for display. A full disk must not prevent other nodes from being healed.
     }
   }

@@ -27,7 +27,7 @@ public record FaultWarmUp(Path directory) implements Runnable {
           new NetworkFaults(cluster, "").healOutgoing(member, List.of());
         }
       }
-    } catch (IOException | UncheckedIOException | TrimaranException ignored) {
+    } catch (IOException | UncheckedIOException | TrimaranException _) {
       // A fault that meets the same problem reports it.
     }
   }

@@ -79,7 +79,7 @@ record NetworkFaults(WritableDirectory cluster, String dashboardPassword) {
                 + " TRIMARAN_DASHBOARD_PASSWORD");
       }
       return true;
-    } catch (IOException | TrimaranException.Unreachable ignored) {
+    } catch (IOException | TrimaranException.Unreachable _) {
       return false;
     }
   }

@@ -71,7 +71,7 @@ public final class ProcessFaults {
    */
   public static void endFaults(WritableDirectory cluster, List<Member> members)
       throws IOException, InterruptedException {
-    try (FileChannel ignored = cluster.lockFaults()) {
+    try (FileChannel _ = cluster.lockFaults()) {
       for (Member member : members) {
         if (endFault(cluster, member)) {
           long atMs = Instant.now().toEpochMilli();

@@ -99,7 +99,7 @@ public final class NodeProcess {
     List<String> lines;
     try {
       lines = Files.readAllLines(file);
-    } catch (NoSuchFileException ignored) {
+    } catch (NoSuchFileException _) {
       return Optional.empty();
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -96,7 +96,7 @@ public final class PortCheck {
     try {
       check(LOOPBACK, port);
       return true;
-    } catch (IOException | IllegalArgumentException ignored) {
+    } catch (IOException | IllegalArgumentException _) {
       return false;
     }
   }
@@ -132,7 +132,7 @@ public final class PortCheck {
       // In the ephemeral range, a socket can connect to itself. A reset frees the port at once.
       socket.setSoLinger(true, 0);
       return false;
-    } catch (IOException ignored) {
+    } catch (IOException _) {
       return false;
     }
   }

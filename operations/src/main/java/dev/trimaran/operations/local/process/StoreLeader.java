@@ -50,7 +50,7 @@ public final class StoreLeader {
       return gauge(metrics, "etcd_server_is_leader") == 1
           ? OptionalLong.of(gauge(metrics, "trimaran_raft_term"))
           : OptionalLong.empty();
-    } catch (IOException ignored) {
+    } catch (IOException _) {
       return OptionalLong.empty();
     }
   }

@@ -43,7 +43,7 @@ final class ClusterRestore {
       for (Member member : members) {
         Process process = starter.start(member);
         processes.put(member, process);
-        var unused = process.onExit().thenRun(() -> exited.add(member));
+        var _ = process.onExit().thenRun(() -> exited.add(member));
       }
       for (int i = 0; i < members.size(); i++) {
         Member next = exited.take();

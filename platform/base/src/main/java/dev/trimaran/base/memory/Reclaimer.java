@@ -73,7 +73,7 @@ final class Reclaimer {
   }
 
   void addBorrower(Holder holder, Purpose purpose) {
-    borrowers.computeIfAbsent(holder, unused -> new Loan(purpose, numbers.incrementAndGet()));
+    borrowers.computeIfAbsent(holder, _ -> new Loan(purpose, numbers.incrementAndGet()));
   }
 
   void unwatch(Holder holder) {

@@ -86,7 +86,7 @@ public final class DnsChannels {
                   .execute(() -> {
                     isResolving = false;
                     if (listener != null) {
-                      var unused = listener.onResult2(result);
+                      var _ = listener.onResult2(result);
                     }
                   });
             });

@@ -115,7 +115,7 @@ public record ClassFields(List<Field> all, boolean isAccessible, Class<?> jdkBas
             classes.add(found);
           }
         }
-      } catch (TypeNotPresentException | NoClassDefFoundError ignored) {
+      } catch (TypeNotPresentException | NoClassDefFoundError _) {
         // A library's class can mention an optional dependency that the application does not have.
       }
     }

@@ -55,7 +55,7 @@ final class SharedState {
     this.serverName = serverName;
     this.autoReload = autoReload;
     lastComparison = new AtomicReference<>(clock.instant());
-    current = Generation.load(sources, keys, verifier(unused -> {}));
+    current = Generation.load(sources, keys, verifier(_ -> {}));
   }
 
   /** Returns the generation in use, without looking at the files. */
@@ -112,7 +112,7 @@ final class SharedState {
           reloadFailure = Optional.empty();
           return new Reload.Unchanged();
         }
-        Generation next = Generation.load(sources, keys, verifier(unused -> {}));
+        Generation next = Generation.load(sources, keys, verifier(_ -> {}));
         next.checkCanReplace(current, clock.instant());
         current = next;
         reloadFailure = Optional.empty();

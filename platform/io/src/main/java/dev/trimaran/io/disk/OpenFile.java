@@ -133,7 +133,7 @@ final class OpenFile implements DiskFile {
   /** Closes a file that was still open when the disk closed. The queue has already stopped. */
   void closeWithDisk() {
     closed = true;
-    var unused = closeChannels(); // errors are harmless: acknowledged data is already synced
+    var _ = closeChannels(); // errors are harmless: acknowledged data is already synced
   }
 
   private void submit(Operation operation) {

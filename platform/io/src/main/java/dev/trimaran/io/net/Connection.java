@@ -68,7 +68,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
                 () -> closeUnlessEstablished(context),
                 Durations.nanos(network.handshakeTimeout()),
                 TimeUnit.NANOSECONDS);
-    context.channel().closeFuture().addListener(unused -> deadline.cancel(false));
+    context.channel().closeFuture().addListener(_ -> deadline.cancel(false));
   }
 
   private void closeUnlessEstablished(ChannelHandlerContext context) {

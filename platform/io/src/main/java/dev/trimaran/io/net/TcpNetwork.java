@@ -351,7 +351,7 @@ public final class TcpNetwork implements Network, Closeable {
 
   private Connection accepted(Channel channel) {
     pending.add(channel);
-    channel.closeFuture().addListener(unused -> pending.remove(channel));
+    channel.closeFuture().addListener(_ -> pending.remove(channel));
     if (pending.size() > MAX_PENDING_HANDSHAKES) {
       Channel oldest = pending.removeFirst();
       logRejection(
@@ -368,7 +368,7 @@ public final class TcpNetwork implements Network, Closeable {
     if (tls != null && !hasTls) {
       AtomicInteger clearText = clearTextConnections;
       clearText.incrementAndGet();
-      channel.closeFuture().addListener(unused -> clearText.decrementAndGet());
+      channel.closeFuture().addListener(_ -> clearText.decrementAndGet());
     }
   }
 

@@ -31,12 +31,12 @@ final class LingeringClose extends ChannelDuplexHandler {
       context.close(promise);
       return;
     }
-    context.channel().closeFuture().addListener(unused -> promise.trySuccess());
+    context.channel().closeFuture().addListener(_ -> promise.trySuccess());
     if (!isLingering) {
       isLingering = true;
       Runnable close = context::close;
       Future<?> timer = context.executor().schedule(close, MAX_LINGER_MS, TimeUnit.MILLISECONDS);
-      context.channel().closeFuture().addListener(unused -> timer.cancel(false));
+      context.channel().closeFuture().addListener(_ -> timer.cancel(false));
     }
   }
 

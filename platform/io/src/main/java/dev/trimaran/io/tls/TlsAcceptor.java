@@ -210,7 +210,7 @@ public final class TlsAcceptor extends ChannelDuplexHandler {
     }
     SSLEngine engine = listener.tls().serverEngine(listener.clientAuth());
     // A client that offers none of the names is served without ALPN instead of being rejected.
-    engine.setHandshakeApplicationProtocolSelector((unused, offered) ->
+    engine.setHandshakeApplicationProtocolSelector((_, offered) ->
         protocol.alpnNames().stream().filter(offered::contains).findFirst().orElse(""));
     // A task whose connection has passed its deadline in the queue is not worth the processor time.
     Executor tasks =
@@ -229,9 +229,7 @@ public final class TlsAcceptor extends ChannelDuplexHandler {
   private void serveClearText(ChannelHandlerContext ctx) {
     state = State.SERVED;
     listener.clearConnections().incrementAndGet();
-    ctx.channel()
-        .closeFuture()
-        .addListener(unused -> listener.clearConnections().decrementAndGet());
+    ctx.channel().closeFuture().addListener(_ -> listener.clearConnections().decrementAndGet());
     ctx.pipeline().remove(this);
   }
 
@@ -266,7 +264,7 @@ public final class TlsAcceptor extends ChannelDuplexHandler {
     if (ctx.channel() instanceof DuplexChannel socket
         && socket.isActive()
         && !socket.isInputShutdown()) {
-      ctx.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(unused -> socket.shutdownOutput());
+      ctx.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(_ -> socket.shutdownOutput());
       closeAfter(ctx, LINGER_MS);
     } else {
       ctx.close();
@@ -276,7 +274,7 @@ public final class TlsAcceptor extends ChannelDuplexHandler {
   @Override
   public void close(ChannelHandlerContext ctx, ChannelPromise promise) {
     if (state == State.REJECTED) {
-      ctx.channel().closeFuture().addListener(unused -> promise.trySuccess());
+      ctx.channel().closeFuture().addListener(_ -> promise.trySuccess());
       linger(ctx);
     } else {
       ctx.close(promise);
@@ -341,7 +339,7 @@ public final class TlsAcceptor extends ChannelDuplexHandler {
         engine.setEnabledCipherSuites(new String[0]); // Rule 5.
       }
       Tls.Registration registration = listener.tls().register(engine, this::closeUntrusted);
-      ctx.channel().closeFuture().addListener(unused -> registration.close());
+      ctx.channel().closeFuture().addListener(_ -> registration.close());
     }
 
     /** Closes the socket directly, because the application would first finish its open calls. */

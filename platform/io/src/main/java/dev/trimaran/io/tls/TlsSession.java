@@ -118,7 +118,7 @@ public final class TlsSession {
                           .formatted(warnings.connection(), other, problem));
               channel.close();
             });
-    channel.closeFuture().addListener(unused -> registration.close());
+    channel.closeFuture().addListener(_ -> registration.close());
     return !isUntrusted;
   }
 

@@ -183,10 +183,10 @@ class FileDiskTest {
     Path broken = Files.createFile(directory.resolve("broken"));
     FileChannel channel = FileChannel.open(broken, StandardOpenOption.WRITE);
     IoQueueThread queue = new IoQueueThread("lane");
-    OpenFile file = new OpenFile("broken", broken, queue, channel, unused -> {});
+    OpenFile file = new OpenFile("broken", broken, queue, channel, _ -> {});
     Path other = Files.createFile(directory.resolve("sound"));
     FileChannel otherChannel = FileChannel.open(other, StandardOpenOption.WRITE);
-    OpenFile sound = new OpenFile("sound", other, queue, otherChannel, unused -> {});
+    OpenFile sound = new OpenFile("sound", other, queue, otherChannel, _ -> {});
     channel.close();
     List<String> reasons = Collections.synchronizedList(new ArrayList<>());
     ArrayDeque<Operation> first = new ArrayDeque<>();

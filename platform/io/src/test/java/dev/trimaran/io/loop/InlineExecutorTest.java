@@ -99,7 +99,7 @@ class InlineExecutorTest {
 
   @Test
   void theWakingThreadPollsTheLoopInline() throws InterruptedException {
-    Loop loop = startAndPark(unused -> Poller.IDLE);
+    Loop loop = startAndPark(_ -> Poller.IDLE);
     ClientThread.round(loop::wake);
     ClientThread.round(loop::wake);
     assertThat(pollers).containsExactly(OWN, CLIENTS, CLIENTS);
@@ -123,7 +123,7 @@ class InlineExecutorTest {
     var wokenByAnother = new AtomicInteger();
     Loop[] loop = new Loop[1];
     loop[0] =
-        startAndPark(unused -> {
+        startAndPark(_ -> {
           if (Thread.currentThread().getName().equals(CLIENTS)
               && wokenByAnother.getAndIncrement() == 0) {
             wakeFromAnother(loop[0]);
@@ -158,7 +158,7 @@ class InlineExecutorTest {
   void anInlinePollThatThrowsStopsTheLoop() throws InterruptedException {
     IllegalStateException cause = new IllegalStateException("on purpose");
     Loop loop =
-        startAndPark(unused -> {
+        startAndPark(_ -> {
           if (Thread.currentThread().getName().equals(CLIENTS)) {
             throw cause;
           }
@@ -175,7 +175,7 @@ class InlineExecutorTest {
   void aLoopMayStopItselfInAnInlinePoll() throws InterruptedException {
     Loop[] loop = new Loop[1];
     loop[0] =
-        startAndPark(unused -> {
+        startAndPark(_ -> {
           if (Thread.currentThread().getName().equals(CLIENTS)) {
             loop[0].stop();
           }
@@ -192,7 +192,7 @@ class InlineExecutorTest {
     var begun = new CountDownLatch(1);
     var ended = new AtomicInteger();
     Loop loop =
-        startAndPark(unused -> {
+        startAndPark(_ -> {
           if (Thread.currentThread().getName().equals(CLIENTS)) {
             begun.countDown();
             Await.until("the loop's thread exits", () -> isJoined(OWN));
@@ -220,7 +220,7 @@ class InlineExecutorTest {
     var overlaps = new AtomicInteger();
     var seen = new AtomicLong();
     Loop loop =
-        startAndPark(unused -> {
+        startAndPark(_ -> {
           overlaps.addAndGet(inside.getAndIncrement());
           seen.set(brought.get());
           inside.decrementAndGet();

@@ -223,7 +223,7 @@ class ChangingPeersTest {
     a.answerInquiries(question -> UTF_8.encode(question.repeat(10_000)));
     assertThat(Inquiry.ask(a.address(), "who?", TIMEOUT))
         .contains(UTF_8.encode("who?".repeat(10_000)));
-    a.answerInquiries(unused -> ByteBuffer.allocate(Inquiry.MAX_ANSWER_BYTES + 1));
+    a.answerInquiries(_ -> ByteBuffer.allocate(Inquiry.MAX_ANSWER_BYTES + 1));
     assertThatThrownBy(() -> Inquiry.ask(a.address(), "", TIMEOUT))
         .hasMessageContaining("too large");
   }

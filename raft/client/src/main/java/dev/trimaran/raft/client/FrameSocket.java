@@ -114,7 +114,7 @@ final class FrameSocket {
     }
     LockSupport.unpark(writer);
     int own = id;
-    var unused = call.canceled.thenRun(() -> cancel(own));
+    var _ = call.canceled.thenRun(() -> cancel(own));
     return true;
   }
 
@@ -326,7 +326,7 @@ final class FrameSocket {
     state = last;
     try {
       socket.close();
-    } catch (IOException ignored) {
+    } catch (IOException _) {
       // The calls end anyway.
     }
     List<PlainCall<?>> calls = new ArrayList<>(sent.values());

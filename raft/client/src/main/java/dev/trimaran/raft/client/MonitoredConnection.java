@@ -45,7 +45,7 @@ final class MonitoredConnection implements NodeConnection {
               }
             });
     use.setRequestBytes(((MessageLite) request).getSerializedSize());
-    var unused = reply.whenComplete((response, failure) -> use.end());
+    var _ = reply.whenComplete((response, failure) -> use.end());
     use.connection().send(method, request, token, timeoutNanos, reply);
   }
 

@@ -78,7 +78,7 @@ final class NodePreference {
 
   private void ask(int endpoint, String token, Consumer<StatusResponse> next) {
     var reply = new CompletableFuture<StatusResponse>();
-    var unused =
+    var _ =
         reply.whenComplete((status, thrown) -> {
           if (thrown == null) {
             next.accept(status);

@@ -119,12 +119,12 @@ abstract sealed class PlainCall<R> implements DirectPort.Replies {
           new CompletableFuture<>());
       this.create = create;
       this.listener = listener;
-      var unused = result.whenComplete((none, failure) -> listener.ended((KvException) failure));
+      var _ = result.whenComplete((none, failure) -> listener.ended((KvException) failure));
     }
 
     @Override
     void sendWith(NodeConnection grpc) {
-      var unused = canceled.thenRun(grpc.watch(create, token, this));
+      var _ = canceled.thenRun(grpc.watch(create, token, this));
     }
 
     @Override

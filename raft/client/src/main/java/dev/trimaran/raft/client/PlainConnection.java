@@ -73,7 +73,7 @@ final class PlainConnection implements Transport {
 
   private void start(PlainCall<?> call) {
     calls.add(call);
-    var unused = call.result.whenComplete((result, failure) -> calls.remove(call));
+    var _ = call.result.whenComplete((result, failure) -> calls.remove(call));
     if (isClosed || !(callDirectly(call) || sendFrame(call))) {
       sendGrpc(call);
     }
@@ -94,7 +94,7 @@ final class PlainConnection implements Transport {
       call.wasSent = false;
       return false;
     }
-    var unused = call.canceled.thenRun(cancel);
+    var _ = call.canceled.thenRun(cancel);
     return true;
   }
 

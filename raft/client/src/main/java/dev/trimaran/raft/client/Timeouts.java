@@ -45,7 +45,7 @@ final class Timeouts {
       pending.add(timeout);
       schedule(timeout.dueNanos);
     }
-    var unused = future.whenComplete((result, failure) -> remove(timeout));
+    var _ = future.whenComplete((result, failure) -> remove(timeout));
   }
 
   private synchronized void remove(Timeout timeout) {

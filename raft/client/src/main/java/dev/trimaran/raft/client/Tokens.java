@@ -65,7 +65,7 @@ final class Tokens {
     }
     KvSecurity.Login user = login.orElseThrow();
     var reply = new CompletableFuture<AuthenticateResponse>();
-    var unused =
+    var _ =
         reply.whenComplete((response, thrown) -> {
           if (thrown == null || AUTH_DISABLED.equals(thrown.getMessage())) {
             String value = thrown == null ? response.getToken() : NONE;

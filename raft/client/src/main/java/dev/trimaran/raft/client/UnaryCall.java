@@ -114,7 +114,7 @@ final class UnaryCall<Q, R> {
 
   /** Waits for a token. The request has not been sent, so any failure here is definite. */
   private void logIn(long remainingNanos) {
-    var unused =
+    var _ =
         tokens
             .logIn(endpoint)
             .copy() // Other calls share the login, and their deadlines differ.
@@ -138,7 +138,7 @@ final class UnaryCall<Q, R> {
     }
     int target = endpoint;
     var step = new CompletableFuture<Optional<KvException>>();
-    var unused =
+    var _ =
         reply.whenComplete((response, thrown) -> {
           if (thrown instanceof KvException failure) {
             step.complete(Optional.of(failure));
@@ -157,7 +157,7 @@ final class UnaryCall<Q, R> {
       endpoints.timeouts.unlessDone(
           step, attemptNanos() << silentAttempts, () -> step.complete(Optional.empty()));
     }
-    var unusedNext = step.thenAccept(failure -> proceed(token, failure));
+    var _ = step.thenAccept(failure -> proceed(token, failure));
   }
 
   private synchronized boolean begin(CompletableFuture<R> reply) {

@@ -62,7 +62,7 @@ public final class Watch implements AutoCloseable {
     }
     String token = tokens.current();
     if (token == null) {
-      var unused = tokens.logIn(endpoint).whenCompleteAsync((result, thrown) -> onLogin(thrown));
+      var _ = tokens.logIn(endpoint).whenCompleteAsync((result, thrown) -> onLogin(thrown));
       return;
     }
     Stream opened = new Stream(token);
@@ -101,7 +101,7 @@ public final class Watch implements AutoCloseable {
     String token = Objects.requireNonNullElse(tokens.current(), source.token);
     // Asynchronously, because the thread that completes a shared probe may hold another watch's
     // monitor.
-    var unused =
+    var _ =
         endpoints
             .probe(source.index, request.getKey(), token)
             .whenCompleteAsync(

@@ -80,7 +80,7 @@ final class FakeServer extends KVGrpc.KVImplBase implements AutoCloseable {
         responses.onCompleted();
       }
       case Reply.Failure(Status status) -> responses.onError(status.asRuntimeException());
-      case Reply.Silence ignored -> {
+      case Reply.Silence _ -> {
         // Sends no response, so the caller keeps waiting.
       }
     }

@@ -57,8 +57,7 @@ public final class RaftGroups implements AutoCloseable {
   private final Set<PlantedBug> bugs;
   private final Map<Long, RaftNode> nodes = new ConcurrentSkipListMap<>();
 
-  private BiFunction<Long, ConsensusFactory, ConsensusFactory> decorator =
-      (unused, factory) -> factory;
+  private BiFunction<Long, ConsensusFactory, ConsensusFactory> decorator = (_, factory) -> factory;
 
   private ScrubPolicy scrubPolicy = ScrubPolicy.DEFAULT;
 
@@ -189,7 +188,7 @@ public final class RaftGroups implements AutoCloseable {
         "a state can be imported only by the only voter of a group with Retention.COMPACT");
     return LogImport.startWithoutLog(
             offlineWorld(world, config), config.settings(), new MachineAdapter(machine))
-        .thenAccept(unused -> {});
+        .thenAccept(_ -> {});
   }
 
   /**

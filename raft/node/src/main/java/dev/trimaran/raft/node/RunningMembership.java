@@ -50,9 +50,9 @@ final class RunningMembership implements Membership {
     Network notices = groups.worldOf(NO_GROUP).network();
     notices.open(new RemovalNotices(runtime));
     runtime.start();
-    var unused =
+    var _ =
         node.stopped().whenComplete((result, failure) -> runtime.stop(ListGroup.cause(failure)));
-    var unusedFailure =
+    var _ =
         runtime
             .stopped()
             .whenComplete((result, failure) -> {

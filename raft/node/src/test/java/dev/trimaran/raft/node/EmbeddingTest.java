@@ -37,7 +37,7 @@ class EmbeddingTest {
     assertThat(heard).extracting(View::role).containsExactly(Role.LEADER);
 
     NodeId next = leader.equals(ONE) ? new NodeId(2) : ONE;
-    var unused = cluster.node(leader).transferLeadership(next);
+    var _ = cluster.node(leader).transferLeadership(next);
     cluster.await(() -> next.equals(heard.getLast().leader()));
   }
 
@@ -95,7 +95,7 @@ class EmbeddingTest {
   @Test
   void openingGroupsOnANetworkInUseFailsWithoutLeakingALoop() {
     World world = new Simulation(1).world(ONE);
-    var unused = RaftGroups.open(world, ChronoUnit.FOREVER.getDuration());
+    var _ = RaftGroups.open(world, ChronoUnit.FOREVER.getDuration());
     AtomicInteger running = new AtomicInteger();
     Loops counted =
         (name, poller, onFailure) -> {

@@ -124,7 +124,7 @@ class KeptLogOnFilesTest {
       } catch (IOException e) {
         throw new AssertionError(e);
       }
-      boolean unused = Thread.interrupted();
+      boolean _ = Thread.interrupted();
     }
     return read;
   }

@@ -160,7 +160,7 @@ class OlderCopyTest {
     play(
         5,
         retention,
-        (cluster, unused, ignored, third) -> {
+        (cluster, _, _, third) -> {
           Randomness random = cluster.simulation.randomness();
           for (int round = 0; round < 5; round++) {
             NodeId leader = cluster.leader();
@@ -192,7 +192,7 @@ class OlderCopyTest {
     play(
         3,
         retention,
-        (cluster, id, unused, ignored) -> {
+        (cluster, id, _, _) -> {
           NodeId restored = cluster.ids.get(0);
           NodeId renamed = cluster.ids.get(1);
           NodeId third = cluster.ids.get(2);

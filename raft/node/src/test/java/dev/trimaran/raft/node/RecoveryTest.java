@@ -105,7 +105,7 @@ class RecoveryTest {
     SimulatedCluster group = founded(3, Retention.COMPACT);
     int leader = (int) group.leader().value();
     group.simulation.network().isolate(id(leader));
-    var unused = group.propose(id(leader), "undecided");
+    var _ = group.propose(id(leader), "undecided");
     group.simulation.run(Duration.ofMillis(300));
     group.crash(1, 2, 3);
     recoverAndStart(group, leader);

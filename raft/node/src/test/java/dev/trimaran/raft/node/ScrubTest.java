@@ -92,7 +92,7 @@ class ScrubTest {
   @ParameterizedTest
   @EnumSource(Retention.class)
   void eachPartOfEachFileIsRepaired(Retention retention) {
-    damageEachFile(3, retention, unused -> 20);
+    damageEachFile(3, retention, _ -> 20);
     damageEachFile(3, retention, used -> Math.min(used - 1, 512 + 36)); // a batch's own checksum
     damageEachFile(3, retention, used -> used / 2);
     damageEachFile(3, retention, used -> used - 1);

@@ -102,7 +102,7 @@ class WipedVoterTest {
 
           cluster.start(behind);
           RunningNode again = cluster.start(wiped);
-          var unused = cluster.propose(behind, "new");
+          var _ = cluster.propose(behind, "new");
           cluster.simulation.run(Duration.ofSeconds(20));
           assertThat(again.stopped()).isCompletedExceptionally();
           assertThatThrownBy(() -> again.stopped().join())
@@ -196,7 +196,7 @@ class WipedVoterTest {
   private static void ask(SimulatedCluster cluster, RunningNode node, Duration every) {
     for (int i = 0; i < 50; i++) {
       for (NodeId peer : cluster.ids) {
-        var unused = node.ask(peer, new byte[] {1}, Duration.ofSeconds(1));
+        var _ = node.ask(peer, new byte[] {1}, Duration.ofSeconds(1));
       }
       cluster.simulation.run(every);
     }
@@ -284,8 +284,7 @@ class WipedVoterTest {
           disk.settings(new DiskSettings(0, 0, second, second, 0, 0, 0, Long.MAX_VALUE));
           cluster.startAll();
           if (asks) {
-            var unused =
-                cluster.node(slow).ask(cluster.other(slow), new byte[1], Duration.ofSeconds(9));
+            var _ = cluster.node(slow).ask(cluster.other(slow), new byte[1], Duration.ofSeconds(9));
           }
           cluster.await(() -> disk.copy().containsKey(unsynced));
           simulation.run(Duration.ofMillis(500));

@@ -149,7 +149,7 @@ final class ClusterScenario<M extends TypedMachine<C, R>, C, R> {
   private void compareNodes(Replica.Step step, String actual) {
     lastIndex = Math.max(lastIndex, step.index());
     if (step.id() != null) {
-      long first = indexes.computeIfAbsent(step.id(), unused -> step.index());
+      long first = indexes.computeIfAbsent(step.id(), _ -> step.index());
       Checks.that(first == step.index(), "a command with an ID is applied once");
     }
     String expected = observations.putIfAbsent(step, actual);

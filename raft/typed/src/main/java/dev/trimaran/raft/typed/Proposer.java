@@ -66,8 +66,8 @@ record Proposer<C, R>(
       LogEntry.@Nullable Id id, byte[] command) {
     return clock
         .checked()
-        .thenCompose(unused ->
-            raft.propose(new LogEntry(clock.now(), type.isTimed(), id, command).encode()));
+        .thenCompose(
+            _ -> raft.propose(new LogEntry(clock.now(), type.isTimed(), id, command).encode()));
   }
 
   private LogEntry.Id id(String id, C command) {

@@ -136,10 +136,10 @@ public final class TypedNode<M extends TypedMachine<C, R>, C, R> implements Auto
     timers = type.isTimed() ? TimerLoop.start(world.world().loops(), replica, proposer) : null;
     listeners = new Listeners<>(type, replica);
     raft.onRoleChange(view -> listeners.leads(view.role() == Role.LEADER));
-    stopped.whenComplete((ignored, failure) -> listeners.leads(false));
+    stopped.whenComplete((_, failure) -> listeners.leads(false));
     membership
         .stopped()
-        .whenComplete((ignored, failure) -> {
+        .whenComplete((_, failure) -> {
           if (failure != null) {
             raft.fail(failure);
           }
@@ -331,7 +331,7 @@ public final class TypedNode<M extends TypedMachine<C, R>, C, R> implements Auto
 
   private CompletableFuture<R> resultOf(CompletableFuture<StateMachine.Result> outcome) {
     return outcome.handleAsync(
-        (unused, failure) -> proposer.result(await(outcome)), Thread::startVirtualThread);
+        (_, failure) -> proposer.result(await(outcome)), Thread::startVirtualThread);
   }
 
   /**

@@ -109,7 +109,7 @@ class DeterminismCheckTest {
     }
 
     int count(String key) {
-      return counts.computeIfAbsent(key, unused -> 0);
+      return counts.computeIfAbsent(key, _ -> 0);
     }
   }
 
@@ -155,7 +155,7 @@ class DeterminismCheckTest {
 
   @Test
   void endsAfterTheFirstCallsOfAClass() {
-    IntStream.range(0, DeterminismCheck.MAX_CALLS).forEach(unused -> check(Action.NOTHING));
+    IntStream.range(0, DeterminismCheck.MAX_CALLS).forEach(_ -> check(Action.NOTHING));
     assertThat(replica.needsCheck(Action.class)).isFalse();
     assertThat(replica.needsCheck(String.class)).isTrue();
   }
@@ -163,7 +163,7 @@ class DeterminismCheckTest {
   @Test
   void continuesForAClassThatHasFailed() {
     assertThatThrownBy(() -> check(Action.UUID)).hasMessageContaining("\"text\":");
-    IntStream.range(0, DeterminismCheck.MAX_CALLS).forEach(unused -> check(Action.NOTHING));
+    IntStream.range(0, DeterminismCheck.MAX_CALLS).forEach(_ -> check(Action.NOTHING));
     assertThat(replica.needsCheck(Action.class)).isTrue();
   }
 

@@ -131,7 +131,7 @@ class TypedNodeTest {
         assertThatThrownBy(node.executeAsync("bad", "throw")::join)
             .hasCauseInstanceOf(CommandFailedException.class);
       }
-      first.executeAsync("b").thenApply(unused -> second.execute("c")).join();
+      first.executeAsync("b").thenApply(_ -> second.execute("c")).join();
       first.close();
       List<String> words = second.queryLocal(state -> state.words);
       assertThat(words).containsExactly("a", "b", "c");

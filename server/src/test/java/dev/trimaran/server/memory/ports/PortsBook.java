@@ -221,7 +221,7 @@ public final class PortsBook implements RecipeBook {
     }
     boolean isOnBothPorts = method.startsWith(MembersGrpc.SERVICE_NAME);
     int bytes = isOnBothPorts ? EVENT_BYTES : KV_BYTES;
-    byte[] request = shared.computeIfAbsent(0, unused -> RawHttp2.message(field(1, bytes)));
+    byte[] request = shared.computeIfAbsent(0, _ -> RawHttp2.message(field(1, bytes)));
     assertThat(
             keep(new RawHttp2(isOnBothPorts ? target.events() : target.kv()))
                 .call(method, request)
@@ -301,7 +301,7 @@ public final class PortsBook implements RecipeBook {
   }
 
   private void unfinished(int port, String method, int bytes, int calls) throws IOException {
-    byte[] request = shared.computeIfAbsent(0, unused -> RawHttp2.message(new byte[bytes]));
+    byte[] request = shared.computeIfAbsent(0, _ -> RawHttp2.message(new byte[bytes]));
     RawHttp2 client = keep(new RawHttp2(port));
     for (int i = 0; i < calls; i++) {
       client.offer(client.open(method), request, 0, bytes);
@@ -311,7 +311,7 @@ public final class PortsBook implements RecipeBook {
   }
 
   private void unfinishedPosts() throws IOException {
-    byte[] body = shared.computeIfAbsent(0, unused -> new byte[2 * KV_BYTES]);
+    byte[] body = shared.computeIfAbsent(0, _ -> new byte[2 * KV_BYTES]);
     RawHttp2 client = keep(new RawHttp2(target.kv()));
     for (int i = 0; i < 4; i++) {
       client.offer(client.open("POST", "/v3/kv/range", "application/json"), body, 0, body.length);
@@ -323,7 +323,7 @@ public final class PortsBook implements RecipeBook {
    * Sends the same bytes on many connections, as far as the node reads them within a short time.
    */
   private void flood(int connections, Supplier<byte[]> input) throws IOException {
-    byte[] bytes = shared.computeIfAbsent(0, unused -> input.get());
+    byte[] bytes = shared.computeIfAbsent(0, _ -> input.get());
     var sent = new CompletableFuture<?>[connections];
     for (int i = 0; i < connections; i++) {
       sent[i] = keep(new RawClient(target.kv())).offer(bytes);
@@ -333,20 +333,19 @@ public final class PortsBook implements RecipeBook {
 
   /** The padding is an unknown field, so the store only has to check the size. */
   private void largestMessages() throws IOException {
-    byte[] request =
-        shared.computeIfAbsent(0, unused -> Bytes.concat(SMALL_RANGE, field(15, KV_BYTES)));
+    byte[] request = shared.computeIfAbsent(0, _ -> Bytes.concat(SMALL_RANGE, field(15, KV_BYTES)));
     RawClient frames = keep(RawClient.withFrames(target.kv()));
-    frames.send(shared.computeIfAbsent(1, unused -> Frames.call(1, RANGE, "", request)));
+    frames.send(shared.computeIfAbsent(1, _ -> Frames.call(1, RANGE, "", request)));
     Status status =
         keep(new RawHttp2(target.kv()))
-            .call(RANGE, shared.computeIfAbsent(2, unused -> RawHttp2.message(request)));
+            .call(RANGE, shared.computeIfAbsent(2, _ -> RawHttp2.message(request)));
     assertThat(List.of(status.getCode(), frames.readStatus()))
         .isSubsetOf(Code.OK, Code.RESOURCE_EXHAUSTED);
   }
 
   private void emptyFields(int port, String method, int bytes) throws IOException {
     byte[] request =
-        shared.computeIfAbsent(0, unused -> RawClient.repeat(new byte[] {10, 0}, bytes / 2));
+        shared.computeIfAbsent(0, _ -> RawClient.repeat(new byte[] {10, 0}, bytes / 2));
     RawHttp2 client = keep(new RawHttp2(port));
     for (byte[] message : List.of(RawHttp2.message(request), RawHttp2.compressed(request))) {
       assertThat(client.call(method, message).getCode())

@@ -37,7 +37,7 @@ final class Connection implements AutoCloseable {
   }
 
   String call(String head, Object... arguments) throws IOException {
-    return call(request(head, 1, unused -> List.of(arguments)));
+    return call(request(head, 1, _ -> List.of(arguments)));
   }
 
   String call(byte[] request) throws IOException {

@@ -74,8 +74,7 @@ final class Driver {
     repeat("counter", this::increment);
     repeat("shared-lock", this::useSharedLock);
     repeat(
-        "own-lock",
-        unused -> acquire(launch.name(), Fixture.SESSION_TTL).ifPresent(this::holdOwnLock));
+        "own-lock", _ -> acquire(launch.name(), Fixture.SESSION_TTL).ifPresent(this::holdOwnLock));
     useCache("", CacheOptions.Reads.QUORUM);
     useCache(Fixture.READ_ONE, CacheOptions.Reads.ONE);
     while (!startWatch()) {
@@ -112,8 +111,7 @@ final class Driver {
       case 4 ->
           call(
               new Request(Action.COMPUTE, key, 0),
-              () ->
-                  registers.compute(key, (unused, old) -> old == null ? 1 : old + 1).orElseThrow());
+              () -> registers.compute(key, (_, old) -> old == null ? 1 : old + 1).orElseThrow());
       // The bug: some reads come from a local copy.
       default ->
           call(
@@ -249,7 +247,7 @@ final class Driver {
             CacheOptions.defaults().withReads(reads).withNearCache(100, maxAge));
     repeat(
         "cache-writer",
-        unused -> {
+        _ -> {
           var put = new Request(Action.CACHE_PUT, prefix + launch.name(), System.nanoTime());
           write(put, () -> cache.put(put.key(), put.value()));
           call(new Request(Action.CACHE_GET, put.key(), 0), () -> cache.get(put.key()).orElse(0L));
@@ -261,12 +259,12 @@ final class Driver {
       String key = prefix + writer;
       repeat(
           "cache-reader",
-          unused -> call(new Request(Action.CACHE_GET, key, 0), () -> cache.get(key).orElse(0L)));
+          _ -> call(new Request(Action.CACHE_GET, key, 0), () -> cache.get(key).orElse(0L)));
     }
     var reported = new AtomicLong();
     repeat(
         "cache-statistics",
-        unused -> {
+        _ -> {
           long hits = cache.stats().nearHits();
           history.note(new Request(Action.NEAR_HITS, prefix, hits - reported.getAndSet(hits)));
         });

@@ -20,7 +20,7 @@ final class RegisterChecker implements Model<Long, Request, Long> {
     Result result =
         switch (Checker.of(new RegisterChecker())
             .check(operations.stream().map(RegisterChecker::call).toList())) {
-          case Verdict.Linearizable<Request, Long> unused -> Result.of(List.of());
+          case Verdict.Linearizable<Request, Long> _ -> Result.of(List.of());
           case Verdict.Violation<Request, Long> violation ->
               Result.of(List.of(violation.toString()));
           case Verdict.Inconclusive<Request, Long> limit ->

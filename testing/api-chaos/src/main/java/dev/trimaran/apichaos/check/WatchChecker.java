@@ -48,7 +48,7 @@ final class WatchChecker {
     for (Operation event : history.all(Action.WATCHED)) {
       if (!complete.contains(event.process())) {
         watches
-            .computeIfAbsent(event.process(), unused -> new ArrayList<>())
+            .computeIfAbsent(event.process(), _ -> new ArrayList<>())
             .add(new Event(event.key(), event.value()));
       }
       if (event.key().equals(Fixture.END)) {

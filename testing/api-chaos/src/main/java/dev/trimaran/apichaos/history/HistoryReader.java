@@ -58,7 +58,7 @@ public final class HistoryReader {
 
   private synchronized void add(Operation operation) {
     processes
-        .computeIfAbsent(operation.process(), unused -> new TreeMap<>())
+        .computeIfAbsent(operation.process(), _ -> new TreeMap<>())
         .put(operation.id(), operation);
   }
 

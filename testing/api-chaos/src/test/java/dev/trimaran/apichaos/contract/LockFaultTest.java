@@ -129,7 +129,7 @@ class LockFaultTest extends LockFixture {
             LockHandle handle = client.lock(name).acquire(WAIT);
             var lost = new CountDownLatch(1);
             handle.onLost(lost::countDown);
-            var unused = isPaused ? leader.pause() : leader.partition();
+            var _ = isPaused ? leader.pause() : leader.partition();
             Future<LockHandle> waiter = threads.submit(() -> client.lock(name).acquire(WAIT));
             boolean hasSurvived = !lost.await(ttl.toSeconds(), TimeUnit.SECONDS) && handle.isHeld();
             handle.close();

@@ -20,12 +20,12 @@ class HistoryReaderTest {
     var reader = new HistoryReader(directory);
     try (var writer = new HistoryWriter(directory, "a1")) {
       Operation first = writer.invoke(PUT);
-      reader.poll(unused -> {});
+      reader.poll(_ -> {});
       Operation unfinished = writer.invoke(PUT);
       Operation finished = writer.complete(first, Outcome.OK, 7);
       Files.writeString(
           directory.resolve("a1" + HistoryWriter.SUFFIX), "{\"proc", StandardOpenOption.APPEND);
-      reader.poll(unused -> {});
+      reader.poll(_ -> {});
       assertThat(reader.operations()).containsExactly(finished, unfinished);
       assertThat(unfinished.outcome()).isEqualTo(Outcome.UNKNOWN);
     }
@@ -38,6 +38,6 @@ class HistoryReaderTest {
       writer.complete(
           new Operation("a1", 1, PUT, Outcome.UNKNOWN, 0, Long.MAX_VALUE, 0), Outcome.OK, 0);
     }
-    assertThatThrownBy(() -> reader.poll(unused -> {})).hasMessageContaining("monotonic clock");
+    assertThatThrownBy(() -> reader.poll(_ -> {})).hasMessageContaining("monotonic clock");
   }
 }

@@ -24,7 +24,7 @@ record ClientLoad(Trimaran client) implements Workload {
    */
   static ClientLoad warmedUp(Trimaran client) {
     for (int i = 0; i < 1000; i++) {
-      var unused = client.cache("unused-" + i, String.class, String.class, NEAR);
+      var _ = client.cache("unused-" + i, String.class, String.class, NEAR);
     }
     return new ClientLoad(client);
   }
@@ -37,7 +37,7 @@ record ClientLoad(Trimaran client) implements Workload {
       var cache = client.cache(name, String.class, String.class, options);
       cache.getOrLoad("loaded", TTL, key -> "value");
       cache.put("key", "value", TTL);
-      var unused = cache.get("key");
+      var _ = cache.get("key");
       cache.remove("key");
     }
     // A counter cannot be deleted, so only this one is written.
@@ -55,10 +55,10 @@ record ClientLoad(Trimaran client) implements Workload {
   /** Leaves a lock and a watch open, which closing the client must release. */
   void useEachSystem(long id) {
     String name = "name-" + id;
-    var unusedLock = client.lock(name).acquire(Await.TIMEOUT);
-    var unusedWatch = client.map(name, String.class, String.class).watch(change -> {});
-    var unusedValue = client.cache(name, String.class, String.class, NEAR).get("key");
-    var unusedPage = client.events().read(Read.stream(name));
+    var _ = client.lock(name).acquire(Await.TIMEOUT);
+    var _ = client.map(name, String.class, String.class).watch(change -> {});
+    var _ = client.cache(name, String.class, String.class, NEAR).get("key");
+    var _ = client.events().read(Read.stream(name));
   }
 
   private static void map(DistributedMap<String, String> map) throws InterruptedException {

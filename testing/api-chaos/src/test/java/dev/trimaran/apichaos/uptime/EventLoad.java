@@ -40,8 +40,7 @@ record EventLoad(Target target, int eventBytes) implements Workload {
     onLeader(channel -> {
       var client = new EventClient(channel, Await.TIMEOUT);
       client.append(append(stream));
-      read(client, stream, ReadReq.Options.newBuilder().setCount(10))
-          .forEachRemaining(unused -> {});
+      read(client, stream, ReadReq.Options.newBuilder().setCount(10)).forEachRemaining(_ -> {});
       // The subscription stays open until the connection closes.
       Iterator<ReadResp> subscription =
           read(
@@ -65,7 +64,7 @@ record EventLoad(Target target, int eventBytes) implements Workload {
       // Unlike the request to resign, a read is redirected to the leader.
       var client = new EventClient(channel, Await.TIMEOUT);
       read(client, EventClient.identifier("none"), ReadReq.Options.newBuilder().setCount(1)).next();
-      var unused = OperationsGrpc.newBlockingStub(channel).resignNode(EMPTY);
+      var _ = OperationsGrpc.newBlockingStub(channel).resignNode(EMPTY);
     });
   }
 

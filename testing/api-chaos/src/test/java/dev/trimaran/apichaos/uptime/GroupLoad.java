@@ -34,7 +34,7 @@ final class GroupLoad {
             .setStream(
                 CreateReq.StreamOptions.newBuilder().setStreamIdentifier(stream).setStart(EMPTY))
             .setSettings(GroupSettings.DEFAULT);
-    var unusedCreated = groups.create(CreateReq.newBuilder().setOptions(creation).build());
+    var _ = groups.create(CreateReq.newBuilder().setOptions(creation).build());
     try {
       consume(channel, stream);
     } catch (StatusException e) {
@@ -43,7 +43,7 @@ final class GroupLoad {
       Thread.currentThread().interrupt();
     }
     var deletion = DeleteReq.Options.newBuilder().setGroupName(GROUP).setStreamIdentifier(stream);
-    var unusedDeleted = groups.delete(DeleteReq.newBuilder().setOptions(deletion).build());
+    var _ = groups.delete(DeleteReq.newBuilder().setOptions(deletion).build());
   }
 
   private static void consume(Channel channel, StreamIdentifier stream)

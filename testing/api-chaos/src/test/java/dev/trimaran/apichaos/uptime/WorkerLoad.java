@@ -80,7 +80,7 @@ final class WorkerLoad implements Workload, AutoCloseable {
     return Decider.of(
         new Stock(0),
         (command, stock) -> List.of(event.apply(command)),
-        (stock, unused) -> new Stock(stock.events() + 1));
+        (stock, _) -> new Stock(stock.events() + 1));
   }
 
   private static List<Action> decide(Input<Event> input, Stock state) {

@@ -25,7 +25,7 @@ public final class HistoryRecorder {
    * @param clock supplies the nanoseconds since the start of the run, in real or simulated time
    */
   public HistoryRecorder(LongSupplier clock) {
-    this.recorder = new Recorder<>(unused -> false, clock);
+    this.recorder = new Recorder<>(_ -> false, clock);
   }
 
   /**

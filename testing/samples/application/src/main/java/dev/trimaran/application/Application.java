@@ -40,7 +40,7 @@ public class Application {
   record Deposited(String account, int amount, Optional<String> by, Instant at) {}
 
   private static final Decider<Deposited, Integer, Deposited> ACCOUNT =
-      Decider.of(0, (deposit, unused) -> List.of(deposit), (sum, event) -> sum + event.amount());
+      Decider.of(0, (deposit, _) -> List.of(deposit), (sum, event) -> sum + event.amount());
 
   private static final Projection DEPOSITS =
       Projection.named("deposits")
@@ -80,7 +80,7 @@ public class Application {
   @Bean
   CommandLineRunner use(
       EventStore store, RunningProjection deposits, Accounts accounts, MeterRegistry meters) {
-    return unused -> {
+    return _ -> {
       String account = "account-" + SpringBootVersion.getVersion();
       store.handle(account, ACCOUNT, deposit(account, 100, Optional.of("ada")));
       var last = store.handle(account, ACCOUNT, deposit(account, 50, Optional.empty()));
@@ -96,7 +96,7 @@ public class Application {
 
   @Bean
   CommandLineRunner useHealth(HealthContributorRegistry all) {
-    return unused -> {
+    return _ -> {
       HealthIndicator eventLog = (HealthIndicator) all.getContributor("eventLog");
       check(Status.UP, eventLog.health().getStatus());
     };
@@ -104,7 +104,7 @@ public class Application {
 
   @Bean
   CommandLineRunner useTexts(KvClient keys, Cache<String, String> cache) {
-    return unused -> {
+    return _ -> {
       cache.put("greeting", "hello");
       check("hello", cache.get("greeting").orElseThrow());
       KvClient.join(keys.put("greeting", "hello"));

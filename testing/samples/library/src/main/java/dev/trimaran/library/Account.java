@@ -15,7 +15,7 @@ final class Account {
   private static final Decider<Integer, Integer, Deposited> ACCOUNT =
       Decider.of(
           0,
-          (amount, unused) -> List.of(new Deposited(amount)),
+          (amount, _) -> List.of(new Deposited(amount)),
           (sum, event) -> sum + event.amount());
 
   private Account() {}

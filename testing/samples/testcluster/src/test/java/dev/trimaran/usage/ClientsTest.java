@@ -45,7 +45,7 @@ class ClientsTest {
 
   /** Retries a request, as an application must during a failover. */
   static <T> T retry(Callable<T> request) {
-    return await().atMost(Duration.ofSeconds(60)).ignoreExceptions().until(request, unused -> true);
+    return await().atMost(Duration.ofSeconds(60)).ignoreExceptions().until(request, _ -> true);
   }
 
   @Test

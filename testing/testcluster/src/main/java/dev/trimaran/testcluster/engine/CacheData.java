@@ -118,9 +118,7 @@ record CacheData(Map<Key, Value> keys, ByteString functions) {
     Map<Integer, List<List<?>>> writes = new TreeMap<>();
     for (Key key : current.keys.keySet()) {
       if (!keys.containsKey(key)) {
-        writes
-            .computeIfAbsent(key.database, unused -> new ArrayList<>())
-            .add(List.of("DEL", key.name));
+        writes.computeIfAbsent(key.database, _ -> new ArrayList<>()).add(List.of("DEL", key.name));
       }
     }
     var entries = new ArrayList<>(keys.entrySet());
@@ -129,7 +127,7 @@ record CacheData(Map<Key, Value> keys, ByteString functions) {
       Key key = entry.getKey();
       Value value = entry.getValue();
       writes
-          .computeIfAbsent(key.database, unused -> new ArrayList<>())
+          .computeIfAbsent(key.database, _ -> new ArrayList<>())
           .add(List.of("RESTORE", key.name, value.expiryMs, value.dump, "REPLACE", "ABSTTL"));
     }
     return writes;

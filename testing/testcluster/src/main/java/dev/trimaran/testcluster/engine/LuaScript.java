@@ -37,7 +37,7 @@ record LuaScript(String firstLine, List<String> commands) {
   static synchronized LuaScript register(byte[] source) {
     try {
       String hash = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(source));
-      LuaScript script = BY_HASH.computeIfAbsent(hash, unused -> summarize(source));
+      LuaScript script = BY_HASH.computeIfAbsent(hash, _ -> summarize(source));
       if (BY_HASH.size() > MAX_SCRIPTS) {
         BY_HASH.pollFirstEntry();
       }

@@ -96,7 +96,7 @@ final class SentinelServers extends CacheServers {
     watched.retainAll(servers());
     for (Server server : servers()) {
       if (server.isStarted() && watched.add(server)) {
-        var unused =
+        var _ =
             server
                 .stopped()
                 .whenCompleteAsync(

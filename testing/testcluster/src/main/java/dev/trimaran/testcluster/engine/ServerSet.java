@@ -89,7 +89,7 @@ abstract class ServerSet {
    * Starts a server. The outer future completes when it listens, and the inner when it is ready.
    */
   final CompletableFuture<CompletableFuture<Void>> start(Node node) {
-    return start(new Server(node, layout, this::newConnection), (unused, data) -> {});
+    return start(new Server(node, layout, this::newConnection), (_, data) -> {});
   }
 
   private CompletableFuture<CompletableFuture<Void>> start(Server server, InitialData initial) {

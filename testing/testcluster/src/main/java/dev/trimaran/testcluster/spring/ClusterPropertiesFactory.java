@@ -67,7 +67,7 @@ final class ClusterPropertiesFactory implements ContextCustomizerFactory {
         cluster
             .properties()
             .forEach((name, value) -> {
-              if (!value.equals(properties.computeIfAbsent(name, unused -> value))) {
+              if (!value.equals(properties.computeIfAbsent(name, _ -> value))) {
                 throw new IllegalStateException(
                     "two clusters of the test set "
                         + name

@@ -181,9 +181,7 @@ public final class Controller {
     for (Failover failover : failovers.values()) {
       Failover.Decision decision = failover.advance() ? failover.decision() : null;
       if (decision != null) {
-        decided
-            .computeIfAbsent(decision.outcome(), unused -> new ArrayList<>())
-            .add(failover.shard());
+        decided.computeIfAbsent(decision.outcome(), _ -> new ArrayList<>()).add(failover.shard());
       }
     }
     decided.forEach((outcome, shards) -> log(outcome, Notices.ranges(shards)));
@@ -227,7 +225,7 @@ public final class Controller {
             new FailoverRecords.Abandoned(
                 failover.shard(), decision.next().epoch(), decision.version());
         for (String node : decision.abandoned()) {
-          abandoned.computeIfAbsent(node, unused -> new ArrayList<>()).add(entry);
+          abandoned.computeIfAbsent(node, _ -> new ArrayList<>()).add(entry);
         }
       }
     }
@@ -265,7 +263,7 @@ public final class Controller {
     for (Failover failover : failovers.values()) {
       Wait wait = failover.waiting();
       if (wait != null && failover.hasWaited(REPORT_AFTER_TIMEOUTS)) {
-        shards.computeIfAbsent(wait, unused -> new ArrayList<>()).add(failover.shard());
+        shards.computeIfAbsent(wait, _ -> new ArrayList<>()).add(failover.shard());
       }
     }
     if (shards.isEmpty() && reported.isEmpty()) {

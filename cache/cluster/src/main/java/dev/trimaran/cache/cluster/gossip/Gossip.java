@@ -150,7 +150,7 @@ public final class Gossip {
       }
       case PingRequest request -> prober.relay(sender.run, request, awakeMs);
       case Nack(long number) -> prober.nacked(sender.run, number);
-      case OnlyRumors ignored -> {}
+      case OnlyRumors _ -> {}
       case Push push -> merge(sender, push);
     }
   }

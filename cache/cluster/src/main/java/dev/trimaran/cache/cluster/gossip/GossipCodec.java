@@ -50,7 +50,7 @@ final class GossipCodec {
       case PingRequest(long number, int target) ->
           out.u8(PING_REQUEST).varint(number).varint(target);
       case Nack(long number) -> out.u8(NACK).varint(number);
-      case OnlyRumors ignored -> out.u8(ONLY_RUMORS);
+      case OnlyRumors _ -> out.u8(ONLY_RUMORS);
       case Push(boolean pulls, List<Known> members) -> {
         out.u8(pulls ? PUSH_AND_PULL : PUSH).varint(members.size());
         for (Known known : members) {

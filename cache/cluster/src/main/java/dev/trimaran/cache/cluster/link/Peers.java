@@ -225,7 +225,7 @@ public final class Peers {
     for (NodeEntry node : next.nodes().values()) {
       if (hasJoined() && next.running(node.member()) != null) {
         byRun.computeIfAbsent(
-            node.run(), unused -> new Peer(this, node, streamListener, clientsListener));
+            node.run(), _ -> new Peer(this, node, streamListener, clientsListener));
       }
     }
     indexRows();
@@ -295,13 +295,13 @@ public final class Peers {
 
   private void dispatch(@Nullable Peer from, Message message) {
     switch (message) {
-      case Message.Ping ignored when from != null -> {
+      case Message.Ping _ when from != null -> {
         from.send(new Message.Pong(wallMs));
         from.send(new Message.MemoryReport(roomBytes));
       }
       case Message.MemoryReport(long bytes) when from != null -> from.roomReported(bytes);
       case Message.Pong pong when from != null -> from.answered(pong.wallMs());
-      case Message.Alive ignored when from != null -> from.restartTimeout();
+      case Message.Alive _ when from != null -> from.restartTimeout();
       case Message.Segment(FrameKind link, WireReader body) when from != null ->
           (link == FrameKind.STREAM ? from.stream() : from.clients()).received(body);
       case Message other -> receiver.received(from, other);

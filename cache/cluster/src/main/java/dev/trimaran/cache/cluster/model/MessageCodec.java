@@ -32,10 +32,10 @@ public final class MessageCodec {
   /** Writes a whole frame. */
   public static Wire write(FrameHeader header, Message message, Wire out) {
     return switch (message) {
-      case Message.Ping ignored -> writeHeader(FrameKind.PING, header, out);
+      case Message.Ping _ -> writeHeader(FrameKind.PING, header, out);
       case Message.Pong(long wallMs) -> writeHeader(FrameKind.PONG, header, out).number(wallMs);
-      case Message.Alive ignored -> writeHeader(FrameKind.ALIVE, header, out);
-      case Message.Hello ignored -> writeHeader(FrameKind.HELLO, header, out);
+      case Message.Alive _ -> writeHeader(FrameKind.ALIVE, header, out);
+      case Message.Hello _ -> writeHeader(FrameKind.HELLO, header, out);
       case Message.Table table ->
           writeHeader(FrameKind.TABLE, header, out).bytes(TableCodec.encode(table.table()));
       case Message.Proposal(byte[] command) ->
@@ -91,7 +91,7 @@ public final class MessageCodec {
         all.decisions().forEach(each -> out.number(each.shard()).number(each.verdict().ordinal()));
         yield out;
       }
-      case Message.LimitRaised ignored -> writeHeader(FrameKind.LIMIT_RAISED, header, out);
+      case Message.LimitRaised _ -> writeHeader(FrameKind.LIMIT_RAISED, header, out);
       case Message.Unused(int shard) -> writeHeader(FrameKind.UNUSED, header, out).number(shard);
     };
   }

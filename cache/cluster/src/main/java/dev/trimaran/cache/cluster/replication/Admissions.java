@@ -68,7 +68,7 @@ final class Admissions {
   boolean decided(int shard, Member member, Verdict verdict) {
     Admission admission =
         verdict == Verdict.RELEASE
-            ? byShard.get(shard).computeIfAbsent(member, unused -> new Admission())
+            ? byShard.get(shard).computeIfAbsent(member, _ -> new Admission())
             : byShard.get(shard).get(member);
     if (admission == null || admission.verdict == verdict) {
       return false;
@@ -107,7 +107,7 @@ final class Admissions {
       if (peer == null) {
         return;
       }
-      Admission admission = admissions.computeIfAbsent(member, unused -> new Admission());
+      Admission admission = admissions.computeIfAbsent(member, _ -> new Admission());
       long intervalMs =
           hasDeclined(shard, member) && purpose != Purpose.RESCUE
               ? RETRY_TIMEOUTS * peers.rules().timeoutMs()
@@ -116,7 +116,7 @@ final class Admissions {
         admission.sentMs = peers.now();
         long bytes = sizes.bytes(shard, peers.now());
         toSend
-            .computeIfAbsent(peer, unused -> new ArrayList<>())
+            .computeIfAbsent(peer, _ -> new ArrayList<>())
             .add(new ReplicaRequest(shard, purpose, store.count(shard), bytes));
       }
     });

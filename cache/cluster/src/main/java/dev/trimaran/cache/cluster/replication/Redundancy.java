@@ -66,7 +66,7 @@ public final class Redundancy {
   public String underReplicationReasons() {
     Map<String, List<Integer>> byReason = new LinkedHashMap<>();
     shortfalls.forEach((shard, choice) ->
-        byReason.computeIfAbsent(choice.shortfall(), unused -> new ArrayList<>()).add(shard));
+        byReason.computeIfAbsent(choice.shortfall(), _ -> new ArrayList<>()).add(shard));
     return byReason.entrySet().stream()
         .map(each -> "shards " + Notices.ranges(each.getValue()) + ": " + each.getKey())
         .collect(Collectors.joining("; "));

@@ -317,7 +317,7 @@ final class ReplicaBudget {
       Peer primary = peers.primaryOf(entry.shard);
       if (entry.status == Status.RELEASING && primary != null) {
         byPrimary
-            .computeIfAbsent(primary, unused -> new ArrayList<>())
+            .computeIfAbsent(primary, _ -> new ArrayList<>())
             .add(new ReplicaDecision(entry.shard, Verdict.RELEASE));
       }
     }

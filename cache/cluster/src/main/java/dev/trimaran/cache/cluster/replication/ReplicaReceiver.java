@@ -239,7 +239,7 @@ public final class ReplicaReceiver implements Link.Listener {
         }
         replica.interrupt();
       }
-      case StreamMessage.Drop ignored -> dropping.add(replica);
+      case StreamMessage.Drop _ -> dropping.add(replica);
       case StreamMessage.Check check -> {
         if (!hasOtherRanges) {
           check(replica, check);
@@ -289,7 +289,7 @@ public final class ReplicaReceiver implements Link.Listener {
             + replica.shard()
             + " differs from the primary at the same version and will be resynced");
     replicas.begin(replica, replica.last());
-    replicas.remove(replica, range, unused -> true);
+    replicas.remove(replica, range, _ -> true);
   }
 
   @Override

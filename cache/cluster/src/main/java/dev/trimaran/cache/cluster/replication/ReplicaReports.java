@@ -45,9 +45,7 @@ final class ReplicaReports {
 
   /** Includes a replica in the next acknowledgement to its primary. */
   void acknowledge(Peer primary, Replica replica) {
-    toAcknowledge
-        .computeIfAbsent(primary, unused -> new BitSet(Slots.SHARDED))
-        .set(replica.shard());
+    toAcknowledge.computeIfAbsent(primary, _ -> new BitSet(Slots.SHARDED)).set(replica.shard());
   }
 
   /**

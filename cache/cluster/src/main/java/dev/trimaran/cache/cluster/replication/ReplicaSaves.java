@@ -103,7 +103,7 @@ public final class ReplicaSaves {
   /** A primary has asked for the position of a replica, in order to bring it up to date. */
   void catchingUp(Replica replica) {
     if (!peers.isInSync(replica.shard())) {
-      arriving.computeIfAbsent(replica, unused -> new Progress());
+      arriving.computeIfAbsent(replica, _ -> new Progress());
     }
   }
 

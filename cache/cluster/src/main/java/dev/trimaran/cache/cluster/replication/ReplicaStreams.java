@@ -52,8 +52,7 @@ final class ReplicaStreams {
   /** Starts to replicate a shard to a peer. */
   void add(Primary primary, Peer peer) {
     PeerStream stream =
-        streams.computeIfAbsent(
-            peer, unused -> new PeerStream(peer, replicaStore, stamps, peers.now()));
+        streams.computeIfAbsent(peer, _ -> new PeerStream(peer, replicaStore, stamps, peers.now()));
     ReplicaProgress replica = new ReplicaProgress(stream, stamps.last(), peers.now());
     primary.add(replica);
     stream.replicas.put(primary, replica);

@@ -312,7 +312,7 @@ final class Broadcasts implements OtherNodes, PubSub.Relay, Monitors.Relay {
 
   @Override
   public void flushed() {
-    send(tracking, ClientMessageKind.FLUSHED, unused -> {});
+    send(tracking, ClientMessageKind.FLUSHED, _ -> {});
   }
 
   @Override

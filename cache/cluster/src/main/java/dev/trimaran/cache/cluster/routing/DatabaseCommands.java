@@ -74,7 +74,7 @@ final class DatabaseCommands {
                   replies.stream().flatMap(keys -> ReplyBytes.elements(keys).stream()).toList(),
                   reply));
       case "dbsize" -> onEveryShard(sizes -> reply.integer(ReplyBytes.sum(sizes)));
-      default -> onEveryShard(unused -> reply.ok());
+      default -> onEveryShard(_ -> reply.ok());
     }
   }
 
@@ -103,7 +103,7 @@ final class DatabaseCommands {
     List<Integer> candidates = isBegun ? List.of(from) : shards();
     Integer shard = candidates.stream().filter(each -> each >= from).findFirst().orElse(null);
     if (shard == null) {
-      scatter.merge(unused -> writeScanReply("0", found), true);
+      scatter.merge(_ -> writeScanReply("0", found), true);
       return;
     }
     byte[][] words =
@@ -178,7 +178,7 @@ final class DatabaseCommands {
   /** Replies whether the primaries of the shards that the client wrote to have synced. */
   private void awaitLogs(LogWait wait) {
     if (wait.replicas() > 0) {
-      scatter.merge(unused -> reply.refused(REPLICA_LOGS), false);
+      scatter.merge(_ -> reply.refused(REPLICA_LOGS), false);
       return;
     }
     // A client without writes asks one primary, which reports whether the log is turned on.

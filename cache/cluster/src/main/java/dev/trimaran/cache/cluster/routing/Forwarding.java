@@ -134,7 +134,7 @@ final class Forwarding {
       pending.sent(peers.table().row(shard).epoch());
     }
     ForwardedRequest.send(to.clients(), clientId(), pending, peers);
-    open.computeIfAbsent(to, unused -> new ArrayDeque<>()).add(pending);
+    open.computeIfAbsent(to, _ -> new ArrayDeque<>()).add(pending);
     openCount++;
     router.countOpenRequests(to, 1);
   }

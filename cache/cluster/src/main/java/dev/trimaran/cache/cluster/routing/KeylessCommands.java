@@ -157,7 +157,7 @@ final class KeylessCommands {
       pending.markSilent();
     }
     pending.markExclusive();
-    pending.await(unused -> {
+    pending.await(_ -> {
       Optional<byte[]> running =
           poll.answers().stream().filter(NodeReplies::reportsRunningScript).findFirst();
       if (running.isPresent() || poll.isComplete()) {

@@ -40,14 +40,13 @@ final class MultiSlotCommands {
   void split() {
     int step = spec.keys().getFirst().step();
     if ((request.count() - 1) % step != 0) {
-      scatter.merge(
-          unused -> reply.refused(CommandErrors.wrongNumberOfArguments(spec.name())), false);
+      scatter.merge(_ -> reply.refused(CommandErrors.wrongNumberOfArguments(spec.name())), false);
       return;
     }
     Map<Integer, List<Integer>> byShard = new LinkedHashMap<>();
     for (int i = 1; i < request.count(); i += step) {
       byShard
-          .computeIfAbsent(slots.shard(RequestSlots.of(request, i)), unused -> new ArrayList<>())
+          .computeIfAbsent(slots.shard(RequestSlots.of(request, i)), _ -> new ArrayList<>())
           .add(i);
     }
     Map<Integer, Arguments> parts = new LinkedHashMap<>();
@@ -61,7 +60,7 @@ final class MultiSlotCommands {
       parts.put(shard, part);
     });
     if (!parts.entrySet().stream().allMatch(part -> canReceive(part.getKey(), part.getValue()))) {
-      scatter.merge(unused -> reply.refused(ClientMemoryErrors.REQUEST), false);
+      scatter.merge(_ -> reply.refused(ClientMemoryErrors.REQUEST), false);
       return;
     }
     parts.forEach(scatter::part);
@@ -118,9 +117,9 @@ final class MultiSlotCommands {
     } else if (seconds != null
         && seconds > 0
         && client.peers.now() - scatter.beganMs >= 1000 * seconds) {
-      scatter.merge(unused -> reply.nilArray(), true);
+      scatter.merge(_ -> reply.nilArray(), true);
     } else {
-      scatter.merge(unused -> pop(1), true);
+      scatter.merge(_ -> pop(1), true);
       scatter.delayMerge();
     }
   }

@@ -89,6 +89,6 @@ final class Proxies {
   }
 
   private Map<Long, ProxyClient> of(Peer origin) {
-    return byOrigin.computeIfAbsent(origin, unused -> new LinkedHashMap<>());
+    return byOrigin.computeIfAbsent(origin, _ -> new LinkedHashMap<>());
   }
 }

@@ -28,7 +28,7 @@ final class RemoteSubscribers {
   }
 
   void received(Peer from, ClientMessage.Subscribers change) {
-    SubscriberCounts counts = byPeer.computeIfAbsent(from, unused -> new SubscriberCounts());
+    SubscriberCounts counts = byPeer.computeIfAbsent(from, _ -> new SubscriberCounts());
     long before = counts.bytes();
     counts.set(change.kind(), change.name(), change.count());
     budget.retain(counts.bytes() - before);

@@ -202,7 +202,7 @@ public final class Router implements Link.Listener {
   }
 
   void countOpenRequests(Peer peer, int change) {
-    unanswered.computeIfAbsent(peer, unused -> new int[1])[0] += change;
+    unanswered.computeIfAbsent(peer, _ -> new int[1])[0] += change;
   }
 
   /** Schedules a client for review, because an event may allow it to make progress. */

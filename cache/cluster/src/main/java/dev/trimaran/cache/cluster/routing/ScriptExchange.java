@@ -84,7 +84,7 @@ final class ScriptExchange {
       generation = cache.generation();
       shared.clear();
     }
-    Set<String> digests = shared.computeIfAbsent(peer, unused -> new HashSet<>());
+    Set<String> digests = shared.computeIfAbsent(peer, _ -> new HashSet<>());
     if (digests.size() > ScriptCache.MAX_EVALUATED) {
       digests.clear();
     }

@@ -64,8 +64,7 @@ final class SettingsCommands {
       case "config|rewrite" ->
           store(settings.parameters().toSave(), before, "CONFIG REWRITE", List.of());
       case "acl|save" -> store(changes(before, Scope.ALL_USERS), before, "ACL SAVE", List.of());
-      case "acl|load" ->
-          store(changes(before, Scope.ALL_USERS, unused -> true), before, "", List.of());
+      case "acl|load" -> store(changes(before, Scope.ALL_USERS, _ -> true), before, "", List.of());
       case "acl|setuser", "acl|deluser" -> {
         int end = spec.name().equals("acl|setuser") ? 3 : request.count();
         List<String> names = IntStream.range(2, end).mapToObj(request::text).toList();

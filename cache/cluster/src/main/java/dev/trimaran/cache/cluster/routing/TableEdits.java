@@ -38,7 +38,7 @@ public final class TableEdits {
 
   /** Proposes a table command, and delays the reply to the running command until it is done. */
   public void await(TableCommand command, Predicate<OwnershipTable> isDone) {
-    ofRunningCommand = new Edit(unused -> command, isDone, () -> null, () -> {});
+    ofRunningCommand = new Edit(_ -> command, isDone, () -> null, () -> {});
   }
 
   /**
@@ -66,7 +66,7 @@ public final class TableEdits {
             if (edit == null && poll.isComplete()) {
               try {
                 TableCommand change = command.apply(NodeQueries.shardSizes(poll));
-                edit = new Edit(unused -> change, isDone, () -> null, () -> {});
+                edit = new Edit(_ -> change, isDone, () -> null, () -> {});
               } catch (CommandException e) {
                 request.fail(e);
                 return true;

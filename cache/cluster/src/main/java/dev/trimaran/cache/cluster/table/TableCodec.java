@@ -76,7 +76,7 @@ public final class TableCodec {
     return switch (kind) {
       case JOIN -> new TableCommand.Join(facts(in), in.i64(), number(in), shape(in));
       case SET_ROWS ->
-          new TableCommand.SetRows(sorted(list(in, unused -> Map.entry(number(in), row(in)))));
+          new TableCommand.SetRows(sorted(list(in, _ -> Map.entry(number(in), row(in)))));
       case SET_STATE -> {
         NodeEntry.State state = state(in);
         yield new TableCommand.SetState(member(in), state);
@@ -206,7 +206,7 @@ public final class TableCodec {
   }
 
   private static List<List<String>> plan(Decoder in) throws DecodeException {
-    return list(in, unused -> list(in, Decoder::string));
+    return list(in, _ -> list(in, Decoder::string));
   }
 
   private static void texts(Encoder out, SortedMap<String, String> texts) {
@@ -217,7 +217,7 @@ public final class TableCodec {
   }
 
   private static SortedMap<String, String> texts(Decoder in) throws DecodeException {
-    return sorted(list(in, unused -> Map.entry(in.string(), in.string())));
+    return sorted(list(in, _ -> Map.entry(in.string(), in.string())));
   }
 
   private static <T> void list(Encoder out, Collection<T> items, BiConsumer<Encoder, T> writer) {

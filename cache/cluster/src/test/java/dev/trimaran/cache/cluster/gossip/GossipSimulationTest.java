@@ -55,7 +55,7 @@ class GossipSimulationTest {
       cluster.isCut = (from, to) -> (from < side) != (to < side);
       cluster.run(cutMs);
       assertThat(cluster.member(members - 1).health(0)).isEqualTo(DEAD);
-      cluster.isCut = (unused, ignored) -> false;
+      cluster.isCut = (_, _) -> false;
       cluster.runUntil(
           "all are alive",
           4_000,
@@ -170,7 +170,7 @@ class GossipSimulationTest {
     cluster.loss = 0;
     cluster.duplication = 0;
     cluster.longestDelayMs = 2;
-    cluster.isCut = (unused, ignored) -> false;
+    cluster.isCut = (_, _) -> false;
     cluster.resume();
     cluster.stopped.add(0);
   }

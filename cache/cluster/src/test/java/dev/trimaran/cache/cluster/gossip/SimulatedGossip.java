@@ -33,7 +33,7 @@ final class SimulatedGossip {
   /** Members that neither tick nor receive. Packets to them are lost. */
   final Set<Integer> stopped = new TreeSet<>();
 
-  BiPredicate<Integer, Integer> isCut = (unused, ignored) -> false;
+  BiPredicate<Integer, Integer> isCut = (_, _) -> false;
   double loss;
   double duplication;
   int longestDelayMs = 2;

@@ -74,7 +74,7 @@ record ModelState(
 
   /** Commits a row to the table. */
   ModelState withRow(Row next) {
-    return with(new Table(next, List.of(), nodes.stream().map(unused -> Table.SILENT).toList()));
+    return with(new Table(next, List.of(), nodes.stream().map(_ -> Table.SILENT).toList()));
   }
 
   /** Adds a primary's proposal, unless it is a duplicate or is based on an outdated row. */

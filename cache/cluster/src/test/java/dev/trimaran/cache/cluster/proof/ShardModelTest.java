@@ -167,7 +167,7 @@ class ShardModelTest {
   void randomSearchFindsPlantedBugs() {
     Optional<Violation> first =
         LongStream.rangeClosed(1, RUNS)
-            .mapToObj(seed -> randomRun(ModelBug.TOO_FEW_FENCED, seed, unused -> {}))
+            .mapToObj(seed -> randomRun(ModelBug.TOO_FEW_FENCED, seed, _ -> {}))
             .flatMap(outcome -> outcome.violation().stream())
             .findFirst();
     assertThat(first).contains(Violation.ACKNOWLEDGED_WRITE_LOST);

@@ -46,7 +46,7 @@ final class BlockedRequests {
   void add(BlockedRequest waiting) {
     waiting.client().session.retain(bytes(waiting.request()));
     for (DatabaseKey key : waiting.keys()) {
-      byKey.computeIfAbsent(key, unused -> new TreeSet<>(IN_ORDER)).add(waiting);
+      byKey.computeIfAbsent(key, _ -> new TreeSet<>(IN_ORDER)).add(waiting);
     }
     if (waiting.deadlineMs() > 0) {
       byDeadline.add(waiting);

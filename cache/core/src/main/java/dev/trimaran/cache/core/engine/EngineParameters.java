@@ -47,8 +47,7 @@ final class EngineParameters {
   }
 
   static void register(Settings settings, ScriptRun scripts, Interpreter interpreter) {
-    settings.add(
-        "busy-reply-threshold", ParameterType.integer(0, Long.MAX_VALUE), "5000", unused -> {});
+    settings.add("busy-reply-threshold", ParameterType.integer(0, Long.MAX_VALUE), "5000", _ -> {});
     settings.alias("lua-time-limit", "busy-reply-threshold");
     settings.watch(
         "busy-reply-threshold", text -> scripts.setBusyThresholdMs(Long.parseLong(text)));
@@ -56,7 +55,7 @@ final class EngineParameters {
         "script-max-memory",
         ParameterType.memory(MIN_SCRIPT_BYTES),
         Long.toString(DEFAULT_SCRIPT_BYTES),
-        unused -> {});
+        _ -> {});
     settings.watch("script-max-memory", text -> interpreter.maxBytes(Long.parseLong(text)));
   }
 

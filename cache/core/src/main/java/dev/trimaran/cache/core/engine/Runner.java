@@ -62,7 +62,7 @@ final class Runner {
     effects = changeSink;
     this.observer = observer;
     tracking = changeSink.tracking;
-    Arrays.setAll(calls, unused -> new Call(databases, randomness, effects, limits));
+    Arrays.setAll(calls, _ -> new Call(databases, randomness, effects, limits));
   }
 
   BlockedRequests blocking() {

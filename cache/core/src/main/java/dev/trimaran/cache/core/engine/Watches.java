@@ -31,7 +31,7 @@ final class Watches {
     }
     boolean existed = keys.find(array, offset, length, Access.PEEK) != Keyspace.ABSENT;
     client.watched.add(new WatchedKey(key, existed));
-    watchers.computeIfAbsent(key, unused -> new ArrayList<>(1)).add(client);
+    watchers.computeIfAbsent(key, _ -> new ArrayList<>(1)).add(client);
     client.session.retain(bytes(1, length));
   }
 

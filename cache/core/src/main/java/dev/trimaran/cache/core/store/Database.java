@@ -382,7 +382,7 @@ final class Database implements Keyspace {
   @Override
   public long scanAll(long cursor, int count, Visitor visitor) {
     return state.isClustered
-        ? scan(cursor, count, unused -> true, visitor)
+        ? scan(cursor, count, _ -> true, visitor)
         : scan(cursor, count, visitor);
   }
 

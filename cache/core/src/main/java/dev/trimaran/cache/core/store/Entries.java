@@ -59,7 +59,7 @@ final class Entries {
     overflowTable = new OverflowTable(state.memoryTracker);
     records = new Records(state.slabs, overflowTable);
     indexes = new Index[state.slots.shards()];
-    Arrays.setAll(indexes, unused -> new Index(records, state.hasher, state.memoryTracker));
+    Arrays.setAll(indexes, _ -> new Index(records, state.hasher, state.memoryTracker));
     prefetch = new Prefetch(this, state.hasher);
     replicas = new Log(state, owner);
     replicaCleaner = new Cleaner(state, replicas, this);
@@ -301,7 +301,7 @@ final class Entries {
     if (indexes.length == 1) {
       clear();
     } else {
-      removeAll(shard, 0, Index.END, unused -> true);
+      removeAll(shard, 0, Index.END, _ -> true);
     }
   }
 

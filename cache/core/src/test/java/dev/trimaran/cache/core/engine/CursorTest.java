@@ -44,7 +44,7 @@ final class CursorTest {
   @ValueSource(strings = {"SCAN", "HSCAN h", "SSCAN s", "ZSCAN z"})
   void aScanRestartsOnlyIfTheIterationOrderHasChanged(String command) {
     var servers = List.of(filled(1), filled(2));
-    assertThat(scan(command, unused -> servers.getFirst()).size()).isEqualTo(SIZE);
+    assertThat(scan(command, _ -> servers.getFirst()).size()).isEqualTo(SIZE);
     assertThat(Set.copyOf(scan(command, call -> servers.get(call < 4 ? 0 : 1))).size())
         .isEqualTo(SIZE);
   }

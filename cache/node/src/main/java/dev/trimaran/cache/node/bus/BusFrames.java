@@ -61,7 +61,7 @@ abstract class BusFrames extends ByteToMessageDecoder {
         };
     Future<?> deadline =
         context.executor().schedule(check, bus.handshakeTimeoutMs(), TimeUnit.MILLISECONDS);
-    context.channel().closeFuture().addListener(unused -> deadline.cancel(false));
+    context.channel().closeFuture().addListener(_ -> deadline.cancel(false));
   }
 
   /**

@@ -185,7 +185,7 @@ final class Dialer {
       return;
     }
     ChannelFuture attempt = bus.connect(to, new Authenticator(to, withTls));
-    attempt.addListener(unused -> {
+    attempt.addListener(_ -> {
       if (attempt.isSuccess()) {
         enter(State.AUTHENTICATING, attempt.channel());
       } else {
@@ -242,7 +242,7 @@ final class Dialer {
                   periodMs,
                   periodMs,
                   TimeUnit.MILLISECONDS);
-      connection.closeFuture().addListener(unused -> trials.cancel(false));
+      connection.closeFuture().addListener(_ -> trials.cancel(false));
     }
   }
 

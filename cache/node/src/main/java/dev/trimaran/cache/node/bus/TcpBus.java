@@ -179,7 +179,7 @@ public final class TcpBus implements Bus {
     channels.add(accepted);
     accepted.pipeline().addLast(new Acceptor(this));
     pending.add(accepted);
-    accepted.closeFuture().addListener(unused -> pending.remove(accepted));
+    accepted.closeFuture().addListener(_ -> pending.remove(accepted));
     if (pending.size() > maxPendingHandshakes) {
       io.netty.channel.Channel oldest = pending.removeFirst();
       warn(
@@ -196,7 +196,7 @@ public final class TcpBus implements Bus {
     if (identity.tls() != null && !hasTls) {
       AtomicInteger clearText = identity.tls().clearConnections();
       clearText.incrementAndGet();
-      connection.closeFuture().addListener(unused -> clearText.decrementAndGet());
+      connection.closeFuture().addListener(_ -> clearText.decrementAndGet());
     }
   }
 

@@ -57,7 +57,7 @@ public final class CacheListener {
   private static final TlsAcceptor.Protocol RESP =
       new TlsAcceptor.Protocol(
           List.of(),
-          unused ->
+          _ ->
               "-ERR this port requires TLS, but the request was sent in clear text; use rediss://"
                   + " or redis-cli --tls\r\n");
 
@@ -207,7 +207,7 @@ public final class CacheListener {
     closePorts();
     var done = new CompletableFuture<Void>();
     loop.execute(exclusive(() -> drainConnections(() -> done.complete(null))));
-    loop.terminationFuture().addListener(unused -> done.complete(null));
+    loop.terminationFuture().addListener(_ -> done.complete(null));
     done.join();
   }
 

@@ -98,7 +98,7 @@ final class CApi {
     try (var name = NativeMemory.copyOf("C")) {
       long locale = (long) Locales.CREATE.invokeExact(ALL_CATEGORIES, name.address(), 0L);
       Checks.that(locale != 0, "the C locale must be available");
-      long unused = (long) Locales.USE.invokeExact(locale);
+      long _ = (long) Locales.USE.invokeExact(locale);
     } catch (Throwable e) {
       throw failed(e);
     }

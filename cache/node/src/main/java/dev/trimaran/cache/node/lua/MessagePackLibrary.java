@@ -41,9 +41,9 @@ final class MessagePackLibrary {
   void define(Lua table) {
     table.define("pack", lua -> pack());
     table.define("unpack", lua -> unpack(0, 0));
-    table.define("unpack_one", unused -> unpack(1, lua.integerArgument(2, 0)));
+    table.define("unpack_one", _ -> unpack(1, lua.integerArgument(2, 0)));
     table.define(
-        "unpack_limit", unused -> unpack((long) lua.numberArgument(2), lua.integerArgument(3, 0)));
+        "unpack_limit", _ -> unpack((long) lua.numberArgument(2), lua.integerArgument(3, 0)));
   }
 
   private int pack() {

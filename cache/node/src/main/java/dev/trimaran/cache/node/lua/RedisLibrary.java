@@ -62,7 +62,7 @@ final class RedisLibrary {
     lua.define("set_repl", RedisLibrary::setReplication);
     lua.define("replicate_commands", caller -> pushResult(caller, true));
     lua.define("breakpoint", caller -> pushResult(caller, false));
-    lua.define("debug", unused -> 0);
+    lua.define("debug", _ -> 0);
     for (int level = 0; level < LEVELS.size(); level++) {
       constant(lua, "LOG_" + LEVELS.get(level), level);
     }

@@ -216,7 +216,7 @@ final class SnapshotFile {
     ended = true;
     if (failure != null) {
       file.close();
-      disk.delete(Layout.temporary(generation), Disk.IoQueue.BULK, unused -> {});
+      disk.delete(Layout.temporary(generation), Disk.IoQueue.BULK, _ -> {});
     }
     done.done(failure);
   }

@@ -18,7 +18,7 @@ final class UnsupportedData {
   /** Records one occurrence of a kind of data. The key is null if the data belongs to no key. */
   void add(String kind, byte @Nullable [] key) {
     counts.merge(kind, 1L, Long::sum);
-    Set<String> keys = examples.computeIfAbsent(kind, unused -> new LinkedHashSet<>());
+    Set<String> keys = examples.computeIfAbsent(kind, _ -> new LinkedHashSet<>());
     if (key != null && keys.size() < MAX_EXAMPLES) {
       keys.add(RdbStream.quote(key));
     }

@@ -453,9 +453,9 @@ public final class ClusterLoop implements Role, ClusterHost, TcpBus.Receiver {
         case Effect.Warn(String text) -> LOG.warn("{}", text);
         case Effect.Refused(String reason) ->
             context.process().onFailure().accept(new RefusedByClusterException(reason));
-        case Effect.Removed ignored -> removed();
-        case Effect.ScheduleBackgroundStep ignored -> context.background().execute(backgroundStep);
-        case Effect.FlushAgain ignored ->
+        case Effect.Removed _ -> removed();
+        case Effect.ScheduleBackgroundStep _ -> context.background().execute(backgroundStep);
+        case Effect.FlushAgain _ ->
             context.loop().schedule(this::flushSoon, 0, TimeUnit.MILLISECONDS);
       }
     }

@@ -50,8 +50,7 @@ final class NodeParameters {
           settings.fixed("port", Integer.toString(address.getPort()));
         });
     settings.fixed("enable-debug-command", config.debugCommand());
-    settings.add(
-        "appendonly", ParameterType.custom(NodeParameters::withoutDisk), "no", unused -> {});
+    settings.add("appendonly", ParameterType.custom(NodeParameters::withoutDisk), "no", _ -> {});
     password(config);
     settings.markConfigured(
         "maxmemory",
@@ -93,7 +92,7 @@ final class NodeParameters {
             "proto-max-bulk-len",
             "client-query-buffer-limit",
             OUTPUT_BUFFER_LIMIT)) {
-      settings.watch(name, unused -> listener.limits(limits()));
+      settings.watch(name, _ -> listener.limits(limits()));
     }
   }
 
@@ -127,7 +126,7 @@ final class NodeParameters {
     for (String name : List.of(REWRITE_PERCENTAGE, REWRITE_MIN_SIZE)) {
       settings.watch(
           name,
-          unused ->
+          _ ->
               persistence.growth(
                   new LogGrowth(
                       settings.number(REWRITE_PERCENTAGE), settings.number(REWRITE_MIN_SIZE))));

@@ -137,7 +137,7 @@ final class DiskRun {
       cluster.table.full.add(name);
     }
     if (oneIn(4)) {
-      cluster.connect(name).ask("BGSAVE", unused -> {});
+      cluster.connect(name).ask("BGSAVE", _ -> {});
     }
     if (!syncsAlways()) {
       cluster.invariants.mayHaveLostWrites(name);

@@ -96,7 +96,7 @@ final class Faults {
     cluster.note(command + " on " + name);
     simulation.faults().describe(command + " on " + name);
     SimulatedClient operator = new SimulatedClient(cluster.cache(name), Session.Port.CLUSTER);
-    operator.ask(command, unused -> operator.close());
+    operator.ask(command, _ -> operator.close());
     return operator;
   }
 
@@ -224,8 +224,8 @@ final class Faults {
   /** Removes a node from the ring. A voter keeps running, and is added again later. */
   private void shrink(String name) {
     SimulatedClient operator = cluster.connect(name);
-    operator.ask("RING REMOVE " + name, unused -> {});
-    lasting("", "remove " + name, () -> {}, () -> operator.ask("RING ADD " + name, unused -> {}));
+    operator.ask("RING REMOVE " + name, _ -> {});
+    lasting("", "remove " + name, () -> {}, () -> operator.ask("RING ADD " + name, _ -> {}));
   }
 
   private void away(String name, String what, Runnable begin, Runnable end) {

@@ -56,7 +56,7 @@ final class LargeValues {
       cluster.ask(writer, "XGROUP CREATE large group 0 MKSTREAM");
     }
     while (next < elements) {
-      add(padding).forEach(request -> writer.ask(request, unused -> {}));
+      add(padding).forEach(request -> writer.ask(request, _ -> {}));
       if (next % (elements / 25) == 0) {
         cluster.ask(writer, "WAIT " + (cluster.row(KEY).inSync().size() - 1) + " 0");
       }
@@ -112,7 +112,7 @@ final class LargeValues {
       writer = cluster.connect(cluster.running.firstKey());
     }
     for (String request : random.nextInt(2) == 0 ? add("y") : List.of(update())) {
-      writer.ask(request, unused -> {});
+      writer.ask(request, _ -> {});
     }
     if (cluster.nowMs() < untilMs) {
       cluster.simulation.at(

@@ -242,7 +242,7 @@ final class LargeValuesTest {
   void aSnapshotCapturesLargeValuesAsOfItsStart() {
     Scenario story = cluster(true);
     SimulatedClient client = fill(story, LIST, LIST, LIST, OTHER_TYPES);
-    client.ask("BGSAVE", unused -> {});
+    client.ask("BGSAVE", _ -> {});
     story.ask(client, "RPUSH l2 a", "LMOVE l l2 LEFT RIGHT", "RPUSH l b", "XADD s 300-1 f v");
     story.run(5000);
     String primary = story.primary("l");

@@ -134,7 +134,7 @@ public final class RunningCluster implements AutoCloseable {
   private InetSocketAddress address(String kind, int number) {
     return addresses.computeIfAbsent(
         kind + number,
-        unused -> new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.pick()));
+        _ -> new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.pick()));
   }
 
   private String text(String kind, int number) {

@@ -87,7 +87,7 @@ final class Workload {
     SimulatedClient client = new SimulatedClient(all.get(random.nextInt(all.size())), port);
     client.ask(
         "CLIENT CONSISTENCY WRITE " + writeLevel + " READ " + (readsQuorum ? "QUORUM" : "ONE"),
-        unused -> later(10, () -> next(client, readsQuorum)));
+        _ -> later(10, () -> next(client, readsQuorum)));
   }
 
   /** Sends some requests at once, and more when they are answered. */
@@ -112,7 +112,7 @@ final class Workload {
     unanswered++;
     client.ask(
         "PING",
-        unused -> {
+        _ -> {
           unanswered--;
           later(60, () -> next(client, readsQuorum));
         });
@@ -143,7 +143,7 @@ final class Workload {
         "SADD " + key + " " + member,
         reply -> {
           if (!reply.startsWith("-")) {
-            members.computeIfAbsent(key, unused -> new TreeMap<>()).merge(member, begun, Math::max);
+            members.computeIfAbsent(key, _ -> new TreeMap<>()).merge(member, begun, Math::max);
           }
         });
   }
@@ -213,7 +213,7 @@ final class Workload {
           case 10 -> List.of("DEL bulk" + random.nextInt(300) + " " + a + "list" + n);
           default -> List.of("SUNIONSTORE " + a + "union " + a + "bag " + a + "union");
         };
-    requests.forEach(request -> client.ask(request, unused -> {}));
+    requests.forEach(request -> client.ask(request, _ -> {}));
   }
 
   void stop() {

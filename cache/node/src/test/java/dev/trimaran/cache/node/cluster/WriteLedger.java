@@ -39,7 +39,7 @@ final class WriteLedger {
     boolean isPair = random.nextInt(4) == 0;
     long sentMs = cluster.nowMs();
     if (random.nextInt(4) == 0) {
-      client.ask("SET " + key + ":expiring x PX " + (1 + random.nextInt(3000)), unused -> {});
+      client.ask("SET " + key + ":expiring x PX " + (1 + random.nextInt(3000)), _ -> {});
     }
     client.ask(
         isPair ? "MSET " + key + " x " + key + ":2 x" : "SET " + key + " x",

@@ -91,7 +91,7 @@ final class ClusterDifferentialIT {
             if (!step.dialogue()) {
               step.commands().forEach(command -> primary.request(command.words()));
               primary.flush();
-              step.commands().forEach(unused -> primary.read());
+              step.commands().forEach(_ -> primary.read());
             }
           }
           assertSameDigest(primary, copy, seed);

@@ -44,7 +44,7 @@ final class CommandPageTest {
       for (Answer info : client.call("COMMAND").items()) {
         Answer documented = Objects.requireNonNull(docs.get(info.items().get(0).string()));
         String family = Objects.requireNonNull(pairs(documented).get("group")).string();
-        collect(info, COMMANDS.computeIfAbsent(family, unused -> new TreeSet<>()));
+        collect(info, COMMANDS.computeIfAbsent(family, _ -> new TreeSet<>()));
       }
     }
   }

@@ -32,10 +32,10 @@ sealed interface Template {
           choice.parts().stream()
               .flatMap(part -> part.firsts().stream())
               .collect(Collectors.toSet());
-      case Kind ignored -> Set.of();
-      case Sometimes ignored -> Set.of();
-      case SomeOf ignored -> Set.of();
-      case Repeated ignored -> Set.of();
+      case Kind _ -> Set.of();
+      case Sometimes _ -> Set.of();
+      case SomeOf _ -> Set.of();
+      case Repeated _ -> Set.of();
     };
   }
 

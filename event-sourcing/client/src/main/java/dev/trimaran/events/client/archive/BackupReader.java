@@ -71,7 +71,7 @@ public final class BackupReader implements AutoCloseable {
                 new BufferedInputStream(Files.newInputStream(opened.file()), BUFFER_BYTES), crc));
     in = input;
     try {
-      PartHeader unused = PartHeader.read(input);
+      PartHeader _ = PartHeader.read(input);
       check(input, "its header");
     } catch (IllegalArgumentException e) {
       throw BadBackupException.damaged(opened.file(), String.valueOf(e.getMessage()));

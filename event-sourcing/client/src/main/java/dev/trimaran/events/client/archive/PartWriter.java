@@ -53,7 +53,7 @@ final class PartWriter implements AutoCloseable {
     out.writeLong(entry.index());
     out.writeLong(entry.term());
     out.write(entry.data());
-    int unused = checksum();
+    int _ = checksum();
     bytes += entry.data().length;
   }
 

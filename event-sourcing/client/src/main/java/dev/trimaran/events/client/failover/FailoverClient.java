@@ -77,7 +77,7 @@ public final class FailoverClient implements AutoCloseable {
       Optional<Reason> stop = Optional.of(Reason.NOT_RETRYABLE);
       if (policy.isRetryable().test(failure)) {
         node.ifPresent(nodes::markFailed);
-        failure.leader().filter(unused -> policy.followsLeader()).ifPresent(nodes::add);
+        failure.leader().filter(_ -> policy.followsLeader()).ifPresent(nodes::add);
         attemptsInRound++;
         boolean endsRound = attemptsInRound >= nodes.size();
         if (endsRound) {

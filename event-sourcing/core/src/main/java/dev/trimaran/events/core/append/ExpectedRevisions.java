@@ -26,11 +26,11 @@ public final class ExpectedRevisions {
     StreamState.Kind kind = actual.kind();
     boolean tombstoned = kind == StreamState.Kind.TOMBSTONED;
     return switch (expected) {
-      case ExpectedRevision.Any ignored -> true;
-      case ExpectedRevision.NoStream ignored -> kind != StreamState.Kind.LIVE;
-      case ExpectedRevision.StreamExists ignored -> kind == StreamState.Kind.LIVE;
-      case ExpectedRevision.SoftDeleted ignored -> kind == StreamState.Kind.SOFT_DELETED;
-      case ExpectedRevision.Tombstoned ignored -> tombstoned;
+      case ExpectedRevision.Any _ -> true;
+      case ExpectedRevision.NoStream _ -> kind != StreamState.Kind.LIVE;
+      case ExpectedRevision.StreamExists _ -> kind == StreamState.Kind.LIVE;
+      case ExpectedRevision.SoftDeleted _ -> kind == StreamState.Kind.SOFT_DELETED;
+      case ExpectedRevision.Tombstoned _ -> tombstoned;
       case ExpectedRevision.Exactly(long revision) -> !tombstoned && actual.revision() == revision;
     };
   }

@@ -75,7 +75,7 @@ public final class CommandCodec {
    * @param version a {@link CommandVersion} constant
    */
   public static byte[] encode(EventCommand command, int version) {
-    return encode(command, version, unused -> false);
+    return encode(command, version, _ -> false);
   }
 
   /**
@@ -196,18 +196,18 @@ public final class CommandCodec {
 
   static void expected(Encoder out, ExpectedRevision expected) {
     switch (expected) {
-      case ExpectedRevision.Any ignored -> out.varint(ANY);
-      case ExpectedRevision.NoStream ignored -> out.varint(NO_STREAM);
-      case ExpectedRevision.StreamExists ignored -> out.varint(STREAM_EXISTS);
-      case ExpectedRevision.SoftDeleted ignored -> out.varint(SOFT_DELETED);
-      case ExpectedRevision.Tombstoned ignored -> out.varint(TOMBSTONED);
+      case ExpectedRevision.Any _ -> out.varint(ANY);
+      case ExpectedRevision.NoStream _ -> out.varint(NO_STREAM);
+      case ExpectedRevision.StreamExists _ -> out.varint(STREAM_EXISTS);
+      case ExpectedRevision.SoftDeleted _ -> out.varint(SOFT_DELETED);
+      case ExpectedRevision.Tombstoned _ -> out.varint(TOMBSTONED);
       case ExpectedRevision.Exactly(long revision) -> out.varint(EXACTLY).varint(revision);
     }
   }
 
   /** Decodes a whole command, including the data and metadata of its events. */
   public static EventCommand decode(ByteBuffer command) throws DecodeException {
-    return decode(command, unused -> true);
+    return decode(command, _ -> true);
   }
 
   /**

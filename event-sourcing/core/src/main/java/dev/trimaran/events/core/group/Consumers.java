@@ -145,7 +145,7 @@ final class Consumers {
     inFlight++;
     freeCapacity--;
     if (strategy.pinned()) {
-      pins.computeIfAbsent(message.event.pin(), unused -> new Pin(consumer)).messages++;
+      pins.computeIfAbsent(message.event.pin(), _ -> new Pin(consumer)).messages++;
     }
   }
 

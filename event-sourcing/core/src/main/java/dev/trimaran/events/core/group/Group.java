@@ -99,7 +99,7 @@ public final class Group {
       case GroupInput.Limit changed -> limit = changed;
       case GroupInput.Deferred(List<EventId> ids) -> ids.forEach(this::deferred);
       case GroupInput.Sent(long consumer, EventId id) -> sent(consumer, id);
-      case GroupInput.Tick ignored -> parkAgain();
+      case GroupInput.Tick _ -> parkAgain();
     }
     expireDeliveries();
     dispatch();

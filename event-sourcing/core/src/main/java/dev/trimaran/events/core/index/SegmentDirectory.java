@@ -87,7 +87,7 @@ public final class SegmentDirectory {
           "invalid segment: " + head.size + " events starting at position " + head.first, 0);
     }
     List<Fences> sections = new ArrayList<>();
-    for (Section unused : Section.values()) {
+    for (Section _ : Section.values()) {
       sections.add(fences(in));
     }
     in.end();
@@ -219,7 +219,7 @@ public final class SegmentDirectory {
 
     Builder(Head head) {
       this.head = head;
-      for (Section unused : Section.values()) {
+      for (Section _ : Section.values()) {
         sections.add(new Blocks(new ArrayList<>(), new ArrayList<>()));
       }
     }

@@ -12,7 +12,7 @@ import java.util.function.IntFunction;
 public record CheckpointPiece(int parts, IntFunction<ByteBuffer> part) {
 
   public static CheckpointPiece of(ByteBuffer bytes) {
-    return new CheckpointPiece(1, unused -> bytes.duplicate());
+    return new CheckpointPiece(1, _ -> bytes.duplicate());
   }
 
   public static CheckpointPiece ofVarint(long value) {
@@ -28,7 +28,7 @@ public record CheckpointPiece(int parts, IntFunction<ByteBuffer> part) {
 
   /** Returns this piece preceded by its length, as {@link Encoder#bytes} writes it. */
   public CheckpointPiece withLength() {
-    return new CheckpointPiece(1, unused -> new Encoder(16).varint(length()).toBuffer()).then(this);
+    return new CheckpointPiece(1, _ -> new Encoder(16).varint(length()).toBuffer()).then(this);
   }
 
   /** Encodes all parts in order to measure them. */

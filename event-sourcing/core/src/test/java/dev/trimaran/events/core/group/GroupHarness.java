@@ -166,16 +166,16 @@ final class GroupHarness {
   /** Whether the group expects no response to the effect. */
   private static boolean needsNoAnswer(GroupEffect effect) {
     return switch (effect) {
-      case GroupEffect.Accept ignored -> true;
-      case GroupEffect.Reject ignored -> true;
-      case GroupEffect.Drop ignored -> true;
-      case GroupEffect.Deliver ignored -> true;
-      case GroupEffect.Recall ignored -> true;
-      case GroupEffect.Park ignored -> false;
-      case GroupEffect.WriteCheckpoint ignored -> false;
-      case GroupEffect.Read ignored -> false;
-      case GroupEffect.ReadParked ignored -> false;
-      case GroupEffect.TruncateParked ignored -> false;
+      case GroupEffect.Accept _ -> true;
+      case GroupEffect.Reject _ -> true;
+      case GroupEffect.Drop _ -> true;
+      case GroupEffect.Deliver _ -> true;
+      case GroupEffect.Recall _ -> true;
+      case GroupEffect.Park _ -> false;
+      case GroupEffect.WriteCheckpoint _ -> false;
+      case GroupEffect.Read _ -> false;
+      case GroupEffect.ReadParked _ -> false;
+      case GroupEffect.TruncateParked _ -> false;
     };
   }
 

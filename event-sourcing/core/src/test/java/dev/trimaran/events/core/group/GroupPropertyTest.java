@@ -178,15 +178,15 @@ final class GroupPropertyTest {
     }
     switch (effect) {
       case GroupEffect.Park park -> shell.step(new GroupInput.ParkFailed(park.event().id()));
-      case GroupEffect.WriteCheckpoint ignored -> shell.step(new GroupInput.CheckpointDone(false));
-      case GroupEffect.TruncateParked ignored -> shell.step(new GroupInput.TruncateDone(false));
-      case GroupEffect.Read ignored -> shell.perform(effect);
-      case GroupEffect.ReadParked ignored -> shell.perform(effect);
-      case GroupEffect.Accept ignored -> shell.perform(effect);
-      case GroupEffect.Reject ignored -> shell.perform(effect);
-      case GroupEffect.Drop ignored -> shell.perform(effect);
-      case GroupEffect.Deliver ignored -> shell.perform(effect);
-      case GroupEffect.Recall ignored -> shell.perform(effect);
+      case GroupEffect.WriteCheckpoint _ -> shell.step(new GroupInput.CheckpointDone(false));
+      case GroupEffect.TruncateParked _ -> shell.step(new GroupInput.TruncateDone(false));
+      case GroupEffect.Read _ -> shell.perform(effect);
+      case GroupEffect.ReadParked _ -> shell.perform(effect);
+      case GroupEffect.Accept _ -> shell.perform(effect);
+      case GroupEffect.Reject _ -> shell.perform(effect);
+      case GroupEffect.Drop _ -> shell.perform(effect);
+      case GroupEffect.Deliver _ -> shell.perform(effect);
+      case GroupEffect.Recall _ -> shell.perform(effect);
     }
   }
 

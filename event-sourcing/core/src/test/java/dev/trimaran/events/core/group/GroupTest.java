@@ -80,7 +80,7 @@ final class GroupTest {
     Map<String, Set<Long>> consumers = new HashMap<>();
     pinned.delivered.forEach(deliver ->
         consumers
-            .computeIfAbsent(deliver.event().pin(), unused -> new HashSet<>())
+            .computeIfAbsent(deliver.event().pin(), _ -> new HashSet<>())
             .add(deliver.consumer()));
     assertThat(pinned.delivered).hasSize(20);
     assertThat(consumers.values()).allMatch(set -> set.size() == 1);

@@ -111,7 +111,7 @@ final class SegmentPropertyTest {
     for (SampleLog.Event event : log.events) {
       if (event.hash() == hash) {
         expected
-            .computeIfAbsent(event.place().revision(), unused -> new ArrayList<>())
+            .computeIfAbsent(event.place().revision(), _ -> new ArrayList<>())
             .add(event.position());
       }
     }

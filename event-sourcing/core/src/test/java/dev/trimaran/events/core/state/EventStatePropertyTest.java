@@ -36,7 +36,7 @@ final class EventStatePropertyTest {
   private long nextId = 1;
 
   private Model of(String stream) {
-    return model.computeIfAbsent(stream, unused -> new Model());
+    return model.computeIfAbsent(stream, _ -> new Model());
   }
 
   private boolean met(ExpectedRevision expected, Model stream, boolean writes) {
@@ -48,11 +48,11 @@ final class EventStatePropertyTest {
       return !writes && guarded;
     }
     return switch (expected) {
-      case ExpectedRevision.Any ignored -> true;
-      case ExpectedRevision.NoStream ignored -> stream.kind != StreamState.Kind.LIVE;
-      case ExpectedRevision.StreamExists ignored -> stream.kind == StreamState.Kind.LIVE;
-      case ExpectedRevision.SoftDeleted ignored -> stream.kind == StreamState.Kind.SOFT_DELETED;
-      case ExpectedRevision.Tombstoned ignored -> false;
+      case ExpectedRevision.Any _ -> true;
+      case ExpectedRevision.NoStream _ -> stream.kind != StreamState.Kind.LIVE;
+      case ExpectedRevision.StreamExists _ -> stream.kind == StreamState.Kind.LIVE;
+      case ExpectedRevision.SoftDeleted _ -> stream.kind == StreamState.Kind.SOFT_DELETED;
+      case ExpectedRevision.Tombstoned _ -> false;
       case ExpectedRevision.Exactly(long revision) -> stream.ids.size() - 1 == revision;
     };
   }

@@ -100,8 +100,8 @@ final class Lending {
         .on(Event.class, (event, call) -> mail(database, event, call))
         .start();
     try (store;
-        var unusedLoans = projector.async(loans, 2);
-        var unusedFines = store.worker(fines).start()) {
+        var _ = projector.async(loans, 2);
+        var _ = store.worker(fines).start()) {
       System.out.println("started");
       System.in.readAllBytes();
     }

@@ -29,19 +29,19 @@ public enum Order {
       case Remind(String id) when order == OPEN -> List.of(new Reminded(id));
       case Cancel(String id, String reason) when order == OPEN ->
           List.of(new Cancelled(id, reason));
-      case Remind ignored -> List.of();
-      case Cancel ignored -> List.of(); // The order has already been paid or canceled.
-      case Place ignored -> throw new IllegalStateException("the order is " + order);
-      case Pay ignored -> throw new IllegalStateException("the order is " + order);
+      case Remind _ -> List.of();
+      case Cancel _ -> List.of(); // The order has already been paid or canceled.
+      case Place _ -> throw new IllegalStateException("the order is " + order);
+      case Pay _ -> throw new IllegalStateException("the order is " + order);
     };
   }
 
   private static Order stateAfter(OrderEvent event) {
     return switch (event) {
-      case Placed ignored -> OPEN;
-      case Reminded ignored -> OPEN;
-      case Paid ignored -> PAID;
-      case Cancelled ignored -> CANCELLED;
+      case Placed _ -> OPEN;
+      case Reminded _ -> OPEN;
+      case Paid _ -> PAID;
+      case Cancelled _ -> CANCELLED;
     };
   }
 }

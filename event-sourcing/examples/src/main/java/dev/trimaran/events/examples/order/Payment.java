@@ -40,7 +40,7 @@ public final class Payment {
 
   private static List<Action> react(Input<OrderEvent> input) {
     return switch (input) {
-      case Happened(Placed ignored) ->
+      case Happened(Placed _) ->
           List.of(
               new Remind(REMINDER_DEADLINE, Duration.ofDays(3)),
               new Remind(CANCELLATION_DEADLINE, Duration.ofDays(7)));
@@ -48,9 +48,9 @@ public final class Payment {
           List.of(new Send("order-" + order, new OrderCommand.Remind(order)));
       case Expired(String order, var deadline) ->
           List.of(new Send("order-" + order, new OrderCommand.Cancel(order, "not paid")));
-      case Happened(Paid ignored) -> List.of(new End());
-      case Happened(Cancelled ignored) -> List.of(new End());
-      case Happened(Reminded ignored) -> List.of();
+      case Happened(Paid _) -> List.of(new End());
+      case Happened(Cancelled _) -> List.of(new End());
+      case Happened(Reminded _) -> List.of();
       case Refused(Object command, String reason) ->
           throw new IllegalStateException(command + " was rejected: " + reason);
     };

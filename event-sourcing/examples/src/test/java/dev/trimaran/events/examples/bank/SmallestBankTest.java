@@ -29,7 +29,7 @@ class SmallestBankTest {
     return switch (command) {
       case Deposit(int amount) -> List.of(new Deposited(amount));
       case Withdraw(int amount) when amount <= balance -> List.of(new Withdrawn(amount));
-      case Withdraw ignored ->
+      case Withdraw _ ->
           throw new IllegalStateException("insufficient funds: the balance is " + balance);
     };
   }

@@ -240,12 +240,11 @@ final class AccessInterceptor implements ServerInterceptor {
      */
     private String deniedAction(RequiredPermission required) throws IOException {
       return switch (required) {
-        case RequiredPermission.Login ignored ->
+        case RequiredPermission.Login _ ->
             identity.login() != null ? "" : "perform this operation; send credentials";
-        case RequiredPermission.Operate ignored ->
+        case RequiredPermission.Operate _ ->
             rules.mayOperate(identity) ? "" : "manage nodes and persistent subscriptions";
-        case RequiredPermission.Administer ignored ->
-            identity.isAdmin() ? "" : "perform this operation";
+        case RequiredPermission.Administer _ -> identity.isAdmin() ? "" : "perform this operation";
         case RequiredPermission.Read(String stream) ->
             rules.mayRead(identity, stream) ? "" : "read " + stream;
         case RequiredPermission.Write(String stream) ->

@@ -19,9 +19,9 @@ final class GroupPermissions {
     return switch (message) {
       case ReadReq read when read.hasOptions() ->
           List.of(new RequiredPermission.Read(stream(read)));
-      case ReadReq ignored -> List.of();
-      case GetInfoReq ignored -> List.of(new RequiredPermission.Login());
-      case ListReq ignored -> List.of(new RequiredPermission.Login());
+      case ReadReq _ -> List.of();
+      case GetInfoReq _ -> List.of(new RequiredPermission.Login());
+      case ListReq _ -> List.of(new RequiredPermission.Login());
       default -> List.of(new RequiredPermission.Operate());
     };
   }

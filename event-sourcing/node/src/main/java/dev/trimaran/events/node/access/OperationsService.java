@@ -127,7 +127,7 @@ final class OperationsService extends OperationsGrpc.OperationsImplBase {
               .withDescription("cannot resign: no follower is available to become leader")
               .asRuntimeException());
     } else {
-      var unused =
+      var _ =
           raft.transferLeadership(target)
               .whenComplete((result, failure) -> {
                 if (failure == null) {

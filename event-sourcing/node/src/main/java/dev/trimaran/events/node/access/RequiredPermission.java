@@ -56,14 +56,14 @@ sealed interface RequiredPermission {
           append.hasOptions() ? write(append.getOptions().getStreamIdentifier()) : List.of();
       // Each append in a BatchAppend call has its own response, so the service itself checks
       // WritePermission for each append.
-      case BatchAppendReq ignored -> List.of();
+      case BatchAppendReq _ -> List.of();
       case DeleteReq delete -> List.of(new Delete(name(delete.getOptions().getStreamIdentifier())));
       case TombstoneReq tombstone ->
           List.of(new Delete(name(tombstone.getOptions().getStreamIdentifier())));
       case AppendRequest append -> List.of(new Write(append.getStream()));
       case AppendRecordsRequest records -> records(records);
       case AppendEventsRequest append -> LogPermissions.of(append);
-      case ImportEventsRequest ignored -> List.of(new Administer());
+      case ImportEventsRequest _ -> List.of(new Administer());
       case ReadEventsRequest read -> List.of(LogPermissions.of(read));
       case ReportProjectionRequest report -> List.of(LogPermissions.of(report));
       case DeleteStreamRequest delete -> List.of(new Delete(delete.getGuard().getStream()));

@@ -146,7 +146,7 @@ final class Users {
   boolean isDefault(PasswordHash hash) {
     return initialHashes.containsValue(hash)
         ? isInitialHash(DEFAULT_PASSWORD, hash)
-        : checkedHashes.computeIfAbsent(hash, unused -> hash.matches(DEFAULT_PASSWORD));
+        : checkedHashes.computeIfAbsent(hash, _ -> hash.matches(DEFAULT_PASSWORD));
   }
 
   /** Looks up a user. The user's stream is read again only if it has changed. */

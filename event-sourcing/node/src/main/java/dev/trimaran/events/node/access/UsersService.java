@@ -229,10 +229,7 @@ final class UsersService extends UsersGrpc.UsersImplBase {
             if (login.isEmpty()) {
               for (String each :
                   list.read(
-                      1,
-                      ignored -> users.logins(),
-                      logins -> ReadMeter.usedBytes(),
-                      out::isCancelled)) {
+                      1, _ -> users.logins(), logins -> ReadMeter.usedBytes(), out::isCancelled)) {
                 out.awaitReady(list);
                 send(each, out);
               }
@@ -254,7 +251,7 @@ final class UsersService extends UsersGrpc.UsersImplBase {
           account
               .read(
                   1,
-                  ignored -> users.find(login),
+                  _ -> users.find(login),
                   found -> found.user() == null ? 0 : found.user().heapBytes(),
                   out::isCancelled)
               .user();
@@ -269,7 +266,7 @@ final class UsersService extends UsersGrpc.UsersImplBase {
   /** Reserves memory for the stored account, which can be much larger than the request. */
   private void rewrite(String login, Work work) throws IOException {
     User stored = users.find(login(login)).user();
-    try (Claim ignored = memory.deletion(stored == null ? 0 : COPIES / 2 * stored.heapBytes())) {
+    try (Claim _ = memory.deletion(stored == null ? 0 : COPIES / 2 * stored.heapBytes())) {
       work.run();
     }
   }

@@ -106,7 +106,7 @@ public final class PendingAppend {
     } else {
       CompletableFuture<CompletableFuture<R>> delayed =
           earlier.handleAsync(
-              (ignored, failure) -> {
+              (_, failure) -> {
                 await(copies, bytes);
                 return submit(copies, write);
               },
@@ -114,7 +114,7 @@ public final class PendingAppend {
       submitted = delayed;
       result = delayed.thenCompose(started -> started);
     }
-    return result.whenComplete((ignored, failure) -> {
+    return result.whenComplete((_, failure) -> {
       received.markLarge(-largeBytes);
       copies.close();
       events.close();

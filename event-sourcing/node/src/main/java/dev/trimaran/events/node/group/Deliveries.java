@@ -104,8 +104,7 @@ final class Deliveries {
     GroupEvent header = delivery.event();
     try (Claim claim = pages.newClaim()) {
       Optional<GroupEvent> event =
-          claim.read(
-              1, ignored -> load(header), found -> found.orElse(header).bytes(), () -> closed);
+          claim.read(1, _ -> load(header), found -> found.orElse(header).bytes(), () -> closed);
       memory.remove(header);
       if (event.isPresent()) {
         var sent = new GroupInput.Sent(delivery.consumer(), header.id());

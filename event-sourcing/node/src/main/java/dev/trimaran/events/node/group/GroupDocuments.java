@@ -81,7 +81,7 @@ final class GroupDocuments {
         .put("maxSubscriberCount", settings.maxSubscriberCount())
         .put("strategy", settings.strategy().text());
     switch (definition.filter()) {
-      case GroupFilter.All ignored -> {}
+      case GroupFilter.All _ -> {}
       case GroupFilter.Prefix(EventFilter.Subject subject, List<String> prefixes) -> {
         ArrayNode array = entry.putObject("filter").put("of", subject.name()).putArray("prefixes");
         prefixes.forEach(array::add);

@@ -67,7 +67,7 @@ final class GroupMemory {
   static long idleBytes(GroupDefinition definition) {
     long filterBytes =
         switch (definition.filter()) {
-          case GroupFilter.All ignored -> 0;
+          case GroupFilter.All _ -> 0;
           case GroupFilter.Prefix prefix -> TEXT_COPIES * EventSizes.ofStrings(prefix.prefixes());
           case GroupFilter.Regex regex ->
               NameExpression.heapBytes(regex.expression())

@@ -71,7 +71,7 @@ final class Batch {
     if (reads == NO_READS) {
       reads = select(entries, keys, table, retry == null);
       if (reads != NO_READS) {
-        reads.whenComplete((unused, failure) -> requireNonNull(retry).run());
+        reads.whenComplete((_, failure) -> requireNonNull(retry).run());
       }
     }
     if (!reads.isDone()) {

@@ -29,7 +29,7 @@ final class EventSnapshot implements StateMachine.Snapshot {
   private static final int CHUNK_BYTES = 256 << 10;
   private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
 
-  private static final CheckpointPiece NO_PIECE = new CheckpointPiece(0, unused -> EMPTY);
+  private static final CheckpointPiece NO_PIECE = new CheckpointPiece(0, _ -> EMPTY);
 
   private final Runnable onClose;
 

@@ -287,7 +287,7 @@ public final class Scavenger implements Poller {
     context
         .log()
         .sealThrough(pointEntry)
-        .whenComplete((unused, failure) -> {
+        .whenComplete((_, failure) -> {
           outcomes.add(() -> {
             working = false;
             if (failure == null) {

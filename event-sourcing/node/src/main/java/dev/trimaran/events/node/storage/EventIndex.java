@@ -289,7 +289,7 @@ public final class EventIndex implements IndexSink {
     sealed.drainPermits();
     if (hasBacklog(2) && !sealer.isDiskFull()) {
       try {
-        boolean unused = sealed.tryAcquire(MAX_BACKLOG_PAUSE.toNanos(), TimeUnit.NANOSECONDS);
+        boolean _ = sealed.tryAcquire(MAX_BACKLOG_PAUSE.toNanos(), TimeUnit.NANOSECONDS);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }

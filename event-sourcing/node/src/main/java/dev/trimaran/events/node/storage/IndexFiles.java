@@ -51,7 +51,7 @@ final class IndexFiles {
   private final Set<Long> damaged = ConcurrentHashMap.newKeySet();
 
   /** Called for each corrupt segment, with its first position. */
-  private volatile LongConsumer damageListener = unused -> {};
+  private volatile LongConsumer damageListener = _ -> {};
 
   /**
    * Creates the file manager.
@@ -146,7 +146,7 @@ final class IndexFiles {
       for (Section section : Section.values()) {
         for (int number = 0; number < directory.blocks(section); number++) {
           SegmentDirectory.Block block = directory.block(section, number);
-          var unused =
+          var _ =
               SegmentDirectory.verify(FileReads.read(opened.file, block.offset(), block.bytes()));
           bytes += block.bytes();
         }

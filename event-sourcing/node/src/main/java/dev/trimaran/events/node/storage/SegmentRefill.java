@@ -44,7 +44,7 @@ public final class SegmentRefill implements IndexSink {
   @Override
   public void recorded(long entry, int number, RecordedEvent event) {
     if (event.position() >= segment.first()) {
-      int unused = filled.add(List.of(indexer.of(entry, number, event)), 0, OpenSegment::isFull);
+      int _ = filled.add(List.of(indexer.of(entry, number, event)), 0, OpenSegment::isFull);
     }
   }
 }

@@ -118,7 +118,7 @@ public final class EncryptingWriter implements EventWriter {
           switch (command) {
             case EventCommand.Append append -> encrypt(append);
             case EventCommand.Import imported -> encrypt(imported);
-            case EventCommand.Tombstone ignored -> command;
+            case EventCommand.Tombstone _ -> command;
           });
     } catch (CompletionException e) {
       return CompletableFuture.failedFuture(e.getCause() == null ? e : e.getCause());

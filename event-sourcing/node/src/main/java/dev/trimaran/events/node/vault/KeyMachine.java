@@ -195,8 +195,7 @@ final class KeyMachine implements StateMachine {
         }
         keys.computeIfPresent(
             subject,
-            (unused, all) ->
-                all.stream().map(old -> old.id().equals(key.id()) ? key : old).toList());
+            (_, all) -> all.stream().map(old -> old.id().equals(key.id()) ? key : old).toList());
         // Purge the old copy from the disk, because the former master key can still unwrap it.
         onDeleted.run();
         yield KeyOutcome.DONE;
@@ -214,7 +213,7 @@ final class KeyMachine implements StateMachine {
         onDeleted.run();
         yield KeyOutcome.DONE;
       }
-      case KeyCommand.Padding ignored -> KeyOutcome.DONE;
+      case KeyCommand.Padding _ -> KeyOutcome.DONE;
     };
   }
 

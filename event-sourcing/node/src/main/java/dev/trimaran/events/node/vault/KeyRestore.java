@@ -29,7 +29,7 @@ public final class KeyRestore {
       }
       KeyId id = new KeyId(exported.getIdMost(), exported.getIdLeast());
       WrappedKey key = new WrappedKey(id, exported.getWrapped().toByteArray());
-      DataKey unused = masters.unwrap(key);
+      DataKey _ = masters.unwrap(key);
       byte[] command = new KeyCommand.Import(exported.getSubject(), key).encode();
       if (machine.apply(0, 0, command) == KeyOutcome.FULL) {
         throw new IOException("there are more than " + Vault.MAX_KEYS + " keys");

@@ -83,7 +83,7 @@ public final class IdempotentWriter implements EventWriter {
   private static long precedingRevision(ExpectedRevision expected) {
     return switch (expected) {
       case ExpectedRevision.Exactly(long revision) -> revision;
-      case ExpectedRevision.NoStream ignored -> -1;
+      case ExpectedRevision.NoStream _ -> -1;
       default -> ANY_REVISION;
     };
   }

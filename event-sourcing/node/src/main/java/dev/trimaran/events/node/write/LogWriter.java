@@ -45,8 +45,8 @@ public final class LogWriter implements EventWriter {
               append.writes().stream()
                   .allMatch(
                       write -> write.events().isEmpty() || StreamNames.isMetadata(write.stream()));
-          case EventCommand.Tombstone ignored -> true;
-          case EventCommand.Import ignored -> false;
+          case EventCommand.Tombstone _ -> true;
+          case EventCommand.Import _ -> false;
         };
     return isDeletion ? DiskPriority.DELETION : DiskPriority.NORMAL;
   }

@@ -49,9 +49,9 @@ public final class MetadataOnlyWriter implements EventWriter {
           append(append, MAX_ATTEMPTS);
       case EventCommand.Tombstone tombstone when expectsExistence(tombstone.expected()) ->
           tombstone(tombstone);
-      case EventCommand.Append ignored -> writer.write(command);
-      case EventCommand.Tombstone ignored -> writer.write(command);
-      case EventCommand.Import ignored -> writer.write(command);
+      case EventCommand.Append _ -> writer.write(command);
+      case EventCommand.Tombstone _ -> writer.write(command);
+      case EventCommand.Import _ -> writer.write(command);
     };
   }
 

@@ -32,7 +32,7 @@ final class MetadataRules {
       case EventCommand.Append append -> append.writes().forEach(MetadataRules::check);
       case EventCommand.Tombstone tombstone ->
           Checks.argument(!tombstone.stream().equals(StreamNames.SETTINGS), SETTINGS_ARE_PERMANENT);
-      case EventCommand.Import ignored -> {
+      case EventCommand.Import _ -> {
         // An import copies history, including documents that were replaced long ago.
       }
     }

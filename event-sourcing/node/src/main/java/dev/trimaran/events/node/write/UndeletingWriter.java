@@ -92,7 +92,7 @@ public final class UndeletingWriter implements EventWriter {
     var submitted = new CompletableFuture<Void>();
     return queue
         .join(streams(command), submitted)
-        .thenComposeAsync(unused -> submit(command, submitted, MAX_ATTEMPTS), executor)
+        .thenComposeAsync(_ -> submit(command, submitted, MAX_ATTEMPTS), executor)
         .whenComplete((result, failure) -> submitted.complete(null));
   }
 

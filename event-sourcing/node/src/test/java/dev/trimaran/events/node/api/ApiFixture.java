@@ -94,7 +94,7 @@ public final class ApiFixture implements AutoCloseable {
   volatile ReadPermission readRight = stream -> true;
 
   /** The streams that groups currently fail to read. */
-  volatile Predicate<String> unreadable = unused -> false;
+  volatile Predicate<String> unreadable = _ -> false;
 
   /** The number of messages that the services have passed to gRPC, across all calls. */
   final AtomicInteger sent = new AtomicInteger();

@@ -130,9 +130,7 @@ class BackupServiceTest {
                 ? LogRewriter.withCommand(
                     entry,
                     CommandCodec.encode(
-                        CommandCodec.decode(command),
-                        CommandCodec.version(command),
-                        unused -> true))
+                        CommandCodec.decode(command), CommandCodec.version(command), _ -> true))
                 : entry;
           } catch (dev.trimaran.base.codec.DecodeException e) {
             throw new AssertionError(e);

@@ -67,7 +67,7 @@ final class ClientHabitsTest {
   }
 
   private void tombstone(String stream) {
-    var unused =
+    var _ =
         streams.tombstone(
             TombstoneReq.newBuilder()
                 .setOptions(

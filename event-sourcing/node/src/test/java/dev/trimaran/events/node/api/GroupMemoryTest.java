@@ -110,7 +110,7 @@ final class GroupMemoryTest {
     assertThatThrownBy(() ->
             IntStream.range(0, 20).forEach(i -> groups.create("s" + i, GroupClients.settings())))
         .hasMessageContainingAll("RESOURCE_EXHAUSTED", "event_data", "delete unused groups");
-    try (var ignored = memory.exhaust(Purpose.EVENT_CALLS)) {
+    try (var _ = memory.exhaust(Purpose.EVENT_CALLS)) {
       groups.delete("s0");
     }
     groups.create("t", GroupClients.settings());

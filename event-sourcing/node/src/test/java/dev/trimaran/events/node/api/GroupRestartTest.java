@@ -77,7 +77,7 @@ final class GroupRestartTest extends GroupsCase {
         command ->
             writer
                 .write(command)
-                .thenApply(unused -> {
+                .thenApply(_ -> {
                   throw new RaftException(RaftException.Reason.TIMEOUT, "no outcome in time");
                 }));
     assertThatThrownBy(() -> groups.create("s", GroupClients.settings()))

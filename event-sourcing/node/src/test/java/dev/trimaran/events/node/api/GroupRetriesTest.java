@@ -34,7 +34,7 @@ final class GroupRetriesTest {
       consumer.next();
       consumer.requests.onError(new IllegalStateException("the client is gone"));
 
-      groups.until("s", unused -> groups.checkpoint().contains("\"200\":2"));
+      groups.until("s", _ -> groups.checkpoint().contains("\"200\":2"));
       groups.calls.restartSubsystem(GroupClients.EMPTY);
       GroupClients.Consumer next = groups.connect("s", MESSAGES);
       List<Integer> retries = new ArrayList<>();

@@ -324,7 +324,7 @@ final class GroupsServiceTest extends GroupsCase {
     groups.calls.truncateParked(
         TruncateParkedReq.newBuilder().setOptions(options.setNoLimit(GroupClients.EMPTY)).build());
     groups.calls.restartSubsystem(GroupClients.EMPTY);
-    assertThat(groups.until("s", unused -> true).getParkedMessageCount()).isZero();
+    assertThat(groups.until("s", _ -> true).getParkedMessageCount()).isZero();
   }
 
   @Test

@@ -51,7 +51,7 @@ final class HonestAnswersTest {
   @AfterEach
   void repair() {
     groups.node.leads = true;
-    groups.node.unreadable = unused -> false;
+    groups.node.unreadable = _ -> false;
     groups.node.writing(writer -> writer);
   }
 
@@ -185,13 +185,13 @@ final class HonestAnswersTest {
     groups.node.unreadable = stream -> stream.endsWith("unreadable::g-checkpoint");
     groups.create("unreadable", GroupClients.settings());
     assertNotReady(this::list);
-    groups.node.unreadable = unused -> false;
+    groups.node.unreadable = _ -> false;
     assertThat(list()).extracting(SubscriptionInfo::getEventSource).contains("unreadable");
   }
 
   @Test
   void creatingAGroupDuringALeaderChangeReturnsUnavailable() {
-    groups.node.writing(unused ->
+    groups.node.writing(_ ->
         command ->
             CompletableFuture.failedFuture(
                 new RaftException(RaftException.Reason.TRANSFER, "handover")));

@@ -64,7 +64,7 @@ final class IdempotentAppendTest {
     int left = ApiFixture.LIMITS.deduplicationEvents();
     while (left > 0) {
       long[] ids = new long[Math.min(left, ApiFixture.LIMITS.appendEvents())];
-      Arrays.setAll(ids, unused -> others++);
+      Arrays.setAll(ids, _ -> others++);
       assertThat(append(write("other", ExpectedRevision.ANY, ids)))
           .isInstanceOf(CommandResult.Written.class);
       left -= ids.length;

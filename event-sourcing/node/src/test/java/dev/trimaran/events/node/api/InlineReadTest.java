@@ -113,7 +113,7 @@ final class InlineReadTest {
     var write = new StreamAppend("a", ExpectedRevision.ANY, List.of(event));
     var append = new EventCommand.Append(0, List.of(write), null);
     EventMachine machine = (EventMachine) fixture.node().heads();
-    var unused = machine.apply(fixture.node().raft().applied() + 1, 1, CommandCodec.encode(append));
+    var _ = machine.apply(fixture.node().raft().applied() + 1, 1, CommandCodec.encode(append));
     try {
       assertThat(isReadAtOnce("orders-1")).isFalse();
     } finally {

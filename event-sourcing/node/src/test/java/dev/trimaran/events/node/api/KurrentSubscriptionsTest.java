@@ -252,7 +252,7 @@ final class KurrentSubscriptionsTest extends KurrentCase {
             .addStreamNamePrefix("order-")
             .withMaxWindow(10)
             .withCheckpointer(
-                (unused, position) -> {
+                (_, position) -> {
                   checkpoints.add(position);
                   return CompletableFuture.allOf();
                 },

@@ -156,7 +156,7 @@ final class SlowClientsTest {
   @Test
   void aReadIsRejectedIfItsMemoryDoesNotBecomeFree() {
     writeEvents();
-    try (var ignored = memory.exhaust(Purpose.SEND_BUFFERS)) {
+    try (var _ = memory.exhaust(Purpose.SEND_BUFFERS)) {
       subscribe(100);
       Await.until(
           "the call ends",
@@ -177,7 +177,7 @@ final class SlowClientsTest {
   @Test
   void aStreamCanBeDeletedWhileAppendsAreRejected() {
     writeEvents();
-    try (var ignored = memory.exhaust(Purpose.EVENT_CALLS)) {
+    try (var _ = memory.exhaust(Purpose.EVENT_CALLS)) {
       append(10).onCompleted();
       assertBusy(Code.ABORTED, "event_calls");
       var request = DeleteReq.newBuilder();
@@ -255,7 +255,7 @@ final class SlowClientsTest {
   void aReceivedAppendWaitsForMemoryToCopyItsEvents() {
     StreamObserver<AppendReq> call = append(LARGE);
     awaitHeld(1);
-    try (var ignored = memory.exhaust(Purpose.KV_CALLS)) {
+    try (var _ = memory.exhaust(Purpose.KV_CALLS)) {
       call.onCompleted();
       memory.awaitDenial(Purpose.EVENT_CALLS);
       assertThat(ended).isEmpty();

@@ -115,7 +115,7 @@ final class ScavengeMeasure {
       throws InterruptedException {
     inFlight.acquire();
     var append = new StreamAppend(stream, ExpectedRevision.ANY, events);
-    var unused =
+    var _ =
         node.writer()
             .write(new EventCommand.Append(0, List.of(append), null))
             .whenComplete((result, failure) -> inFlight.release());

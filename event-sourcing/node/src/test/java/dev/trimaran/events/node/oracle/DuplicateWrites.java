@@ -50,8 +50,8 @@ final class DuplicateWrites {
   void addFinding(Deduplication.LookupResult finding, Violation conflict, int events) {
     writes++;
     switch (finding) {
-      case Deduplication.LookupResult.New ignored -> {}
-      case Deduplication.LookupResult.Overlapping ignored -> conflict(conflict);
+      case Deduplication.LookupResult.New _ -> {}
+      case Deduplication.LookupResult.Overlapping _ -> conflict(conflict);
       case Deduplication.LookupResult.Repeated(long first, long last) -> {
         position = Math.max(position, last);
         revisions.add(new StreamRevisions(conflict.stream(), first, first + events - 1));

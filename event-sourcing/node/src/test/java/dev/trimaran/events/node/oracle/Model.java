@@ -87,7 +87,7 @@ final class Model {
                   ? imported.events().get(number).created()
                   : created(command);
           events.add(new RecordedEvent(position, stream, revision, created, event));
-          byStream.computeIfAbsent(stream, unused -> new ArrayList<>()).add(events.getLast());
+          byStream.computeIfAbsent(stream, _ -> new ArrayList<>()).add(events.getLast());
           promises.recorded(
               events.getLast(),
               command instanceof EventCommand.Import || legacyCommands.contains(created(command)));

@@ -41,7 +41,7 @@ final class Promises {
   }
 
   private Stream stream(String name) {
-    return streams.computeIfAbsent(name, unused -> new Stream());
+    return streams.computeIfAbsent(name, _ -> new Stream());
   }
 
   /**

@@ -119,7 +119,7 @@ final class ScavengedEvents {
   void aged(StreamKey key, long created, long revision) {
     int slot = aged.find(key);
     if (slot >= 0 && aged.revision(slot) > created) {
-      List<AgeLimit> earlier = earlierAgeLimits.computeIfAbsent(key, unused -> new ArrayList<>());
+      List<AgeLimit> earlier = earlierAgeLimits.computeIfAbsent(key, _ -> new ArrayList<>());
       earlier.removeIf(limit -> limit.created <= aged.revision(slot));
       earlier.add(new AgeLimit(aged.revision(slot), aged.state(slot)));
     }

@@ -130,7 +130,7 @@ final class ReaderFixture {
           }
         }
       }
-      case EventCommand.Import ignored ->
+      case EventCommand.Import _ ->
           throw new IllegalArgumentException("the fixture has no imports");
       case EventCommand.Tombstone end ->
           add(

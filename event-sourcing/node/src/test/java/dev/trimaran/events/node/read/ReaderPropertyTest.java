@@ -195,7 +195,7 @@ final class ReaderPropertyTest {
     }
     long at =
         compare(
-            unused -> true,
+            _ -> true,
             from,
             direction,
             (next, events, bytes) ->

@@ -147,7 +147,7 @@ final class Clients {
       other
           .raft()
           .readIndex()
-          .thenAccept(unused ->
+          .thenAccept(_ ->
               guarded(() ->
                   assertThat(other.reader().nextPosition())
                       .as("read after a read index")

@@ -200,7 +200,7 @@ final class EventCluster {
   void scavenge(Randomness random) {
     List<EventNode> running = running();
     if (!running.isEmpty()) {
-      var unused = running.get(random.nextInt(running.size())).scavenging().startAsync();
+      var _ = running.get(random.nextInt(running.size())).scavenging().startAsync();
     }
   }
 

@@ -41,7 +41,7 @@ class FailedForcesTest {
   @Test
   void aFailedFsyncOfTheScavengeProgressStopsTheNode() {
     cluster.simulation.disk(victim).failSyncsOf("events/scavenge");
-    var unused = cluster.scavenge();
+    var _ = cluster.scavenge();
     awaitStopBy("events/scavenge/progress");
   }
 

@@ -72,7 +72,7 @@ record WholeLog(List<RecordedEvent> events, Set<Long> gone) {
     Map<String, Stream> streams = new HashMap<>();
     Set<Long> expected = new TreeSet<>();
     for (RecordedEvent event : events) {
-      Stream stream = streams.computeIfAbsent(event.stream(), unused -> new Stream());
+      Stream stream = streams.computeIfAbsent(event.stream(), _ -> new Stream());
       if (event.revision() == ExpectedRevision.TOMBSTONE) {
         stream.ended = true;
         continue;
@@ -84,8 +84,7 @@ record WholeLog(List<RecordedEvent> events, Set<Long> gone) {
       stream.positions.add(event.position());
       if (event.stream().startsWith("$$")) {
         String json = new String(event.event().data(), UTF_8);
-        Stream received =
-            streams.computeIfAbsent(event.stream().substring(2), unused -> new Stream());
+        Stream received = streams.computeIfAbsent(event.stream().substring(2), _ -> new Stream());
         received.deleted = json.contains(DELETED) && !received.positions.isEmpty();
         received.maxCount = json.contains("$maxCount") ? Commands.MAX_COUNT : 0;
         received.first = 0;

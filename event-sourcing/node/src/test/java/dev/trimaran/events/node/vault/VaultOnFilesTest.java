@@ -130,16 +130,16 @@ class VaultOnFilesTest {
       }
     }
     try (Running first = start(ONE, timeout, NEW);
-        Running unused = start(TWO, timeout, NEW)) {
+        Running _ = start(TWO, timeout, NEW)) {
       assertThat(first.vault().keyFor("anna").key()).isEqualTo(anna.key());
     }
     String lost = "lost " + MasterKeys.parse(List.of(NEW));
     try (Running first = start(ONE, timeout, OLD);
-        Running unused = start(TWO, timeout, OLD, lost)) {
+        Running _ = start(TWO, timeout, OLD, lost)) {
       assertThatThrownBy(() -> first.vault().stopped().get()).hasMessageContaining(lost);
     }
     try (Running first = start(ONE, timeout, OLD, lost);
-        Running unused = start(TWO, timeout, OLD, lost)) {
+        Running _ = start(TWO, timeout, OLD, lost)) {
       assertThat(first.vault().keyFor("carl")).isNotNull();
     }
   }

@@ -144,7 +144,7 @@ final class LogModel {
   }
 
   private List<String> some(List<String> values) {
-    return values.stream().filter(unused -> random.nextInt(3) == 0).toList();
+    return values.stream().filter(_ -> random.nextInt(3) == 0).toList();
   }
 
   private <T> T pick(List<T> values) {

@@ -149,8 +149,8 @@ record TagIndex(EventLog log) {
     Map<Long, Map<Integer, List<Long>>> blocks = new TreeMap<>();
     for (Entry entry : entries) {
       blocks
-          .computeIfAbsent(entry.block(), unused -> new TreeMap<>())
-          .computeIfAbsent(entry.hash, unused -> new ArrayList<>())
+          .computeIfAbsent(entry.block(), _ -> new TreeMap<>())
+          .computeIfAbsent(entry.hash, _ -> new ArrayList<>())
           .add(entry.position);
     }
     List<ProposedEvent> records = new ArrayList<>();

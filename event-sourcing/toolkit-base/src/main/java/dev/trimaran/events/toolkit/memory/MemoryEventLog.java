@@ -178,7 +178,7 @@ public final class MemoryEventLog implements EventLog {
     List<Long> revisions = new ArrayList<>();
     for (StreamAppend write : writes) {
       for (ProposedEvent event : write.events()) {
-        MemoryStream stream = streams.computeIfAbsent(write.stream(), unused -> new MemoryStream());
+        MemoryStream stream = streams.computeIfAbsent(write.stream(), _ -> new MemoryStream());
         var recorded =
             new RecordedEvent(
                 all.size(), write.stream(), stream.revision() + 1, clock.instant(), event);
@@ -196,8 +196,7 @@ public final class MemoryEventLog implements EventLog {
     if (event.stream().startsWith(StreamMetadata.PREFIX)) {
       stream(event.stream()).limit(1);
       streams
-          .computeIfAbsent(
-              StreamMetadata.describedStream(event.stream()), unused -> new MemoryStream())
+          .computeIfAbsent(StreamMetadata.describedStream(event.stream()), _ -> new MemoryStream())
           .limit(StreamMetadata.maxCount(event.event().data()));
     }
   }
@@ -281,7 +280,7 @@ public final class MemoryEventLog implements EventLog {
         case Selection.Stream(String name) -> {
           MemoryStream stream = stream(name);
           yield page(
-              stream.events(), stream.firstVisibleRevision(), stream.last(), unused -> true, read);
+              stream.events(), stream.firstVisibleRevision(), stream.last(), _ -> true, read);
         }
         case Selection.Matching(var query) -> {
           RequestLimits.check(query);

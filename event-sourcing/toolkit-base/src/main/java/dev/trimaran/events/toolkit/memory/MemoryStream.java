@@ -102,9 +102,9 @@ final class MemoryStream {
 
   boolean matches(ExpectedRevision expected) {
     return switch (expected) {
-      case ExpectedRevision.Any ignored -> true;
-      case ExpectedRevision.NoStream ignored -> last() < 0;
-      case ExpectedRevision.StreamExists ignored -> last() >= 0;
+      case ExpectedRevision.Any _ -> true;
+      case ExpectedRevision.NoStream _ -> last() < 0;
+      case ExpectedRevision.StreamExists _ -> last() >= 0;
       case ExpectedRevision.Exactly(long revision) -> revision() == revision;
     };
   }

@@ -172,9 +172,9 @@ final class AppendCall {
   private static long expected(StreamAppend write) {
     return switch (write.expected()) {
       case ExpectedRevision.Exactly(long revision) -> revision;
-      case ExpectedRevision.NoStream ignored -> -1;
-      case ExpectedRevision.Any ignored -> -2;
-      case ExpectedRevision.StreamExists ignored -> -3;
+      case ExpectedRevision.NoStream _ -> -1;
+      case ExpectedRevision.Any _ -> -2;
+      case ExpectedRevision.StreamExists _ -> -3;
     };
   }
 

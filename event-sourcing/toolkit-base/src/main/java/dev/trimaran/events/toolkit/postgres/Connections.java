@@ -109,7 +109,7 @@ final class Connections {
     return retrying(
         false,
         inDoubt -> {
-          try (Permit unused = acquireShare()) {
+          try (Permit _ = acquireShare()) {
             return attempt.run(inDoubt);
           }
         });
@@ -208,7 +208,7 @@ final class Connections {
   private Connection borrow() throws SQLException {
     borrowers.put(Thread.currentThread(), System.nanoTime());
     // All appends wait for one leader, so a leader must not wait for their permits.
-    try (Permit unused = PoolShare.exempt()) {
+    try (Permit _ = PoolShare.exempt()) {
       return dataSource.getConnection();
     } finally {
       borrowers.remove(Thread.currentThread());
@@ -263,7 +263,7 @@ final class Connections {
       if (timeoutMs >= 0) {
         connection.setNetworkTimeout(Runnable::run, timeoutMs);
       }
-    } catch (SQLException ignored) {
+    } catch (SQLException _) {
       // The connection is broken, which does not change the outcome of the finished request.
     }
   }

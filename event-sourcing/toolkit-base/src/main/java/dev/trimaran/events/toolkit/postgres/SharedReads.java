@@ -134,7 +134,7 @@ final class SharedReads {
 
   private Page follow(Batch batch, Request request) throws SQLException {
     try {
-      var unused = batch.done.await(maxWaitNanos, TimeUnit.NANOSECONDS);
+      var _ = batch.done.await(maxWaitNanos, TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -150,7 +150,7 @@ final class BacklogIndex {
       for (String key : List.of(item.key(), item.streamKey())) {
         StoredBacklog backlog = backlogs.get(key);
         if (backlog != null) {
-          found.computeIfAbsent(backlog.key(), unused -> LongStream.builder()).add(item.position());
+          found.computeIfAbsent(backlog.key(), _ -> LongStream.builder()).add(item.position());
         }
       }
     }

@@ -56,7 +56,7 @@ abstract class LogAdapter implements Adapter {
     var adapter = (LogAdapter) worker.adapter();
     long nowUs = WorkerClock.micros(adapter.clock.wall().instant());
     return worker
-        .query(core -> core.remaining(nowUs).filter(unused -> core.isActive()))
+        .query(core -> core.remaining(nowUs).filter(_ -> core.isActive()))
         .map(remaining -> LagMeter.measure(adapter.log(), adapter.clock, remaining))
         .or(() ->
             StoredWorker.read(adapter.streams)

@@ -49,7 +49,7 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
   private final AtomicBoolean hasThreads = new AtomicBoolean();
   private final InstantSource clock;
   private final RunningWorker running;
-  private volatile Consumer<? super Stuck> onStuck = unused -> {};
+  private volatile Consumer<? super Stuck> onStuck = _ -> {};
 
   /**
    * Creates a worker, which does nothing until it is started.

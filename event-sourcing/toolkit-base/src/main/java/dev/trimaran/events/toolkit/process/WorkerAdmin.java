@@ -57,7 +57,7 @@ public interface WorkerAdmin {
    * @param limit the maximum number of deadlines to return, which must not be negative
    */
   default List<PendingDeadline> deadlines(String name, Instant dueBy, int limit) {
-    var unused = status(name);
+    var _ = status(name);
     return List.of();
   }
 

@@ -166,7 +166,7 @@ final class CatchUp {
       throws InterruptedException {
     int parts = until.size();
     List<List<RecordedEvent>> events = new ArrayList<>();
-    until.forEach(unused -> events.add(new ArrayList<>()));
+    until.forEach(_ -> events.add(new ArrayList<>()));
     CallMonitor monitor = newMonitor();
     long end = Collections.max(until);
     long next = from;

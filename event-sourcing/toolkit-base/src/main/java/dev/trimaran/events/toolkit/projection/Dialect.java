@@ -205,7 +205,7 @@ enum Dialect {
 
   /** Returns whether the database or its driver has raised the failure or one of its causes. */
   static boolean isFromDatabase(Throwable failure) {
-    return anyCause(failure, unused -> true);
+    return anyCause(failure, _ -> true);
   }
 
   /** Returns whether a commit has certainly been rolled back, as by a deferred constraint. */
@@ -258,7 +258,7 @@ enum Dialect {
 
   static void execute(Connection db, String sql) throws SQLException {
     try (Statement statement = db.createStatement()) {
-      var unused = statement.execute(sql);
+      var _ = statement.execute(sql);
     }
   }
 }

@@ -45,7 +45,7 @@ final class InterruptibleWaits {
     waiting.remove(Thread.currentThread());
     if (closed) {
       // Clear an interrupt that arrived after the wait ended. The next enter() will throw.
-      var unused = Thread.interrupted();
+      var _ = Thread.interrupted();
     }
   }
 

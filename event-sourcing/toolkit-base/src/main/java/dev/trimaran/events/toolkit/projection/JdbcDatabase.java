@@ -34,7 +34,7 @@ public record JdbcDatabase(String url) implements DataSource {
       throw unsupportedUrl(url, null);
     }
     try {
-      var unused = DriverManager.getDriver(url);
+      var _ = DriverManager.getDriver(url);
     } catch (SQLException e) {
       throw unsupportedUrl(url, e);
     }

@@ -64,7 +64,7 @@ final class Notes {
           insert.addBatch();
         }
       }
-      var unused = insert.executeBatch();
+      var _ = insert.executeBatch();
     }
   }
 

@@ -318,7 +318,7 @@ final class OwnedProjection extends ProjectionAdapter {
                         .map(each -> new QuarantineException(projection.name(), each)))
                 .findFirst();
     // Since the last tenure or observation, another instance may have passed the event.
-    failed = failed.filter(unused -> isLoaded || !hasNoStoredFailure);
+    failed = failed.filter(_ -> isLoaded || !hasNoStoredFailure);
     return failed.isEmpty() && hasLateEvents
         ? Optional.of(ProjectionException.ofLateEvents(projection.name()))
         : failed;

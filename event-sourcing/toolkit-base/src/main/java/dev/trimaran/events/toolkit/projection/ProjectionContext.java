@@ -44,8 +44,7 @@ record ProjectionContext(
    * Returns the streams whose calls have timed out and still run. A retry must not overlap them.
    */
   Set<String> abandonedKeys(Projection projection) {
-    return abandonedKeys.computeIfAbsent(
-        projection.name(), unused -> ConcurrentHashMap.newKeySet());
+    return abandonedKeys.computeIfAbsent(projection.name(), _ -> ConcurrentHashMap.newKeySet());
   }
 
   /** Returns a monitor for calls outside a worker. */

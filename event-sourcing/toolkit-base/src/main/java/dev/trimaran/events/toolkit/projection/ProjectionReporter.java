@@ -26,7 +26,7 @@ final class ProjectionReporter {
 
   /** Creates a reporter without listeners. */
   ProjectionReporter() {
-    this((unused, quarantined) -> {}, List.of());
+    this((_, quarantined) -> {}, List.of());
   }
 
   ProjectionReporter with(BiConsumer<String, Quarantined> other) {

@@ -123,7 +123,7 @@ final class ProjectionSession implements Adapter.CommittingSession {
       }
       retryUnreadable(opened, monitor);
     } catch (Exception | Error e) {
-      try (var unused = new Writers(List.copyOf(opened.values()))) {
+      try (var _ = new Writers(List.copyOf(opened.values()))) {
         throw e;
       }
     }

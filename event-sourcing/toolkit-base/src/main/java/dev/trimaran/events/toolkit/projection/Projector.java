@@ -317,7 +317,7 @@ public final class Projector {
    * class that the serializer does not know.
    */
   private Projection validate(Projection projection) {
-    var unused = projection.query(context.events());
+    var _ = projection.query(context.events());
     return projection;
   }
 

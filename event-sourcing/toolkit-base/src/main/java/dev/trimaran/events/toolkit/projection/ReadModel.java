@@ -127,7 +127,7 @@ public final class ReadModel {
     send();
     PreparedStatement statement = prepareCached(sql);
     bind(statement, values);
-    return run(unused -> Database.rows(statement, row::of));
+    return run(_ -> Database.rows(statement, row::of));
   }
 
   /**
@@ -228,7 +228,7 @@ public final class ReadModel {
     if (queue != null && queued > 0) {
       queued = 0;
       PreparedStatement batch = queue;
-      run(unused -> batch.executeBatch());
+      run(_ -> batch.executeBatch());
     }
     queue = null;
   }

@@ -286,7 +286,7 @@ final class Rebuild {
       }
       List<Long> positions = generations.positions(current);
       long lowest = Collections.min(positions);
-      var unused = checkpointsOf(next);
+      var _ = checkpointsOf(next);
       fill(task(current, next), lowest, work -> work.runTo(lowest, workers));
       generations.repartition(task(current, next), positions.size(), waits);
       fill(task(current, next), Collections.max(positions), work -> work.runTo(positions));

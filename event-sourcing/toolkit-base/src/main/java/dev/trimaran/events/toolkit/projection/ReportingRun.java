@@ -108,7 +108,7 @@ final class ReportingRun implements RunningProjection {
     run.close();
     closed.countDown();
     try {
-      var unused = thread.join(FINAL_REPORT_TIMEOUT);
+      var _ = thread.join(FINAL_REPORT_TIMEOUT);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -42,7 +42,7 @@ final class Resumption implements ProjectionListener {
     var adapter =
         new OwnedProjection(context, generations, projection, OwnedProjection.INLINE, false);
     try (var run = new ProjectionRun(context.log(), restored -> adapter)) {
-      var unused = run.await(last, TIMEOUT);
+      var _ = run.await(last, TIMEOUT);
     }
   }
 

@@ -79,7 +79,7 @@ final class SharedPages {
   }
 
   private synchronized Entry register(Key key, Entry own) {
-    Entry entry = pages.computeIfAbsent(key, unused -> own);
+    Entry entry = pages.computeIfAbsent(key, _ -> own);
     if (pages.size() > MAX_PAGES) {
       pages.pollFirstEntry();
     }

@@ -36,7 +36,7 @@ final class SharedPosition {
 
   private synchronized CompletableFuture<Reached> next() {
     if (queued == null) {
-      latest = latest.handleAsync((unused, failure) -> begin(), Thread::startVirtualThread);
+      latest = latest.handleAsync((_, failure) -> begin(), Thread::startVirtualThread);
       queued = latest;
     }
     return queued;

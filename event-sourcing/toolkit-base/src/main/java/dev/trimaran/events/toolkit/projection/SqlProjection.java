@@ -308,7 +308,7 @@ is an ordinary comment, start it with a different word\
         checkHandlerStatement(statement.sql());
       }
       for (String type : section.types()) {
-        byType.computeIfAbsent(type, unused -> new ArrayList<>()).addAll(statements);
+        byType.computeIfAbsent(type, _ -> new ArrayList<>()).addAll(statements);
       }
     }
     return byType;

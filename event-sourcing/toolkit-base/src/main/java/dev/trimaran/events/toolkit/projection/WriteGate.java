@@ -106,7 +106,7 @@ final class WriteGate {
         }
         turn.hasWaited = true;
         try {
-          var unused =
+          var _ =
               turn.mayBegin.awaitNanos(
                   isFirst ? running.element().remainingNanos() : Long.MAX_VALUE);
         } catch (InterruptedException e) {
@@ -157,7 +157,7 @@ final class WriteGate {
   void closeIdleConnections() throws SQLException {
     Link link = takeIdle();
     if (link != null) {
-      try (Connection unused = link.db) {
+      try (Connection _ = link.db) {
         closeIdleConnections();
       }
     }

@@ -111,7 +111,7 @@ public final class EventStoreResets {
    * @param replaceData replaces the store's data, and returns the new number of events
    */
   public static void run(List<String> endpoints, LongSupplier replaceData) {
-    run(endpoints, replaceData, unused -> {});
+    run(endpoints, replaceData, _ -> {});
   }
 
   /**

@@ -27,7 +27,7 @@ public final class ProcessValues {
     JsonEvents types = JsonEvents.of(classes.toArray(Class<?>[]::new));
     own = changes.apply(types);
     mapped = application.equals(ValueMapper.DEFAULT) ? own : changes.apply(types.with(application));
-    var unused = own.conversions(); // Throws if two classes have the same type name.
+    var _ = own.conversions(); // Throws if two classes have the same type name.
   }
 
   /** Returns the serializer that writes new values. */

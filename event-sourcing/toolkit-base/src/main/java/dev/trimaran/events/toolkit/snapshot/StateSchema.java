@@ -143,7 +143,7 @@ final class StateSchema {
       if (type.getGenericSuperclass() instanceof ParameterizedType parent) {
         List.of(parent.getActualTypeArguments()).forEach(this::describe);
       }
-    } catch (TypeNotPresentException | NoClassDefFoundError ignored) {
+    } catch (TypeNotPresentException | NoClassDefFoundError _) {
       // A library's class can mention an optional dependency that the application does not have.
     }
   }

@@ -76,8 +76,7 @@ public interface Adapter {
         case Task.FetchBacklog fetch -> fetchBacklog(fetch, monitor);
         case Task.FetchReleased fetch -> fetchReleased(fetch, monitor);
         case Task.Call call -> call(call, monitor);
-        case Task.Commit ignored ->
-            throw new IllegalStateException("the worker has no transactions");
+        case Task.Commit _ -> throw new IllegalStateException("the worker has no transactions");
       };
     }
   }

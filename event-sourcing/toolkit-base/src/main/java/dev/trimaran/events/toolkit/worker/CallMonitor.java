@@ -121,7 +121,7 @@ public final class CallMonitor implements ParallelCall.Timer {
 
   private synchronized void leave() {
     timedSinceMs = Settings.NEVER;
-    var unused = Thread.interrupted();
+    var _ = Thread.interrupted();
     checkNotAbandoned();
   }
 
@@ -203,7 +203,7 @@ public final class CallMonitor implements ParallelCall.Timer {
       abandonedKeys.remove(blockedKey);
     }
     if (isAbandoned) {
-      var unused = Thread.interrupted();
+      var _ = Thread.interrupted();
     }
     return !isAbandoned;
   }

@@ -130,7 +130,7 @@ public final class LagMeter {
     for (String type : coverage.types()) {
       long from =
           Math.min(coverage.position(), coverage.missed().getOrDefault(type, Long.MAX_VALUE));
-      typesFrom.computeIfAbsent(from, unused -> new ArrayList<>()).add(type);
+      typesFrom.computeIfAbsent(from, _ -> new ArrayList<>()).add(type);
     }
     List<Read> requests = new ArrayList<>();
     typesFrom.forEach((from, types) ->

@@ -54,7 +54,7 @@ final class Reports {
       case Notice.Failed failed -> logFailure(failed);
       case Notice.Stopped(Throwable cause) -> log(Level.ERROR, "has stopped", cause);
       case Notice.KeyStuck stuck -> logStuck(stuck);
-      case Notice.FromCall ignored -> {}
+      case Notice.FromCall _ -> {}
       case Notice.Hanging(var calls) -> {
         List<Activity> added = calls.stream().filter(call -> !loggedHung.contains(call)).toList();
         loggedHung = Set.copyOf(calls);
@@ -83,7 +83,7 @@ final class Reports {
               "has interrupted a call that delayed its stop; the call will be repeated",
               null);
       case Notice.Ended() -> log(Level.DEBUG, "is not active on this instance", null);
-      case Notice.Progressed ignored -> {}
+      case Notice.Progressed _ -> {}
     }
   }
 

@@ -182,7 +182,7 @@ public final class Worker {
     TaskJob job = Objects.requireNonNull(tasks.remove(id));
     Runnable abort = job.monitor.abandon();
     if (!jobs.remove(job)) {
-      jobs.add(unused -> reports.guard(abort::run));
+      jobs.add(_ -> reports.guard(abort::run));
     }
   }
 
@@ -198,10 +198,10 @@ public final class Worker {
   private void enqueue(Notice notice) {
     if (notice instanceof Notice.Ended) {
       Adapter.Session ended = Objects.requireNonNull(session);
-      jobs.add(unused -> reports.guard(ended::close));
+      jobs.add(_ -> reports.guard(ended::close));
     }
     if (notices.isEmpty()) {
-      jobs.add(unused -> deliverNotices());
+      jobs.add(_ -> deliverNotices());
     }
     notices.add(notice);
   }
@@ -255,7 +255,7 @@ public final class Worker {
         if (remaining <= 0) {
           return false;
         }
-        var unused = waiter.signal.awaitNanos(Math.min(remaining, MAX_WAIT_NANOS));
+        var _ = waiter.signal.awaitNanos(Math.min(remaining, MAX_WAIT_NANOS));
       }
       return true;
     } finally {
@@ -338,8 +338,7 @@ public final class Worker {
         }
         case Task.Await(long position, long timeoutMs) -> {
           long waitMs = Math.min(timeoutMs, maxWaitMs);
-          var unused =
-              waitMs > 0 && adapter.log().awaitBeyond(position - 1, Duration.ofMillis(waitMs));
+          var _ = waitMs > 0 && adapter.log().awaitBeyond(position - 1, Duration.ofMillis(waitMs));
           yield Result.OK;
         }
         case Task.Poll(boolean readsRequests) -> session().poll(readsRequests);

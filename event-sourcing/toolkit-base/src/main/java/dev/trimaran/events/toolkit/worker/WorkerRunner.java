@@ -109,7 +109,7 @@ public final class WorkerRunner {
   private void runAll(Worker.Job first) {
     for (Worker.Job job = first; job != null; job = dispatch(true)) {
       job.run(Settings.NEVER);
-      var unused = Thread.interrupted();
+      var _ = Thread.interrupted();
     }
   }
 

@@ -83,7 +83,7 @@ class UnreadableEventsTest {
   private Runnable pause = () -> {};
 
   private List<Action> decide(Input<Event> input, int state) {
-    if (input instanceof Input.Happened(Placed ignored)) {
+    if (input instanceof Input.Happened(Placed _)) {
       return List.of(new Action.Remind("unpaid", Duration.ofDays(7)));
     } else if (input instanceof Input.Happened(Paid(String order))) {
       inputs.add(order + " paid");
@@ -94,7 +94,7 @@ class UnreadableEventsTest {
       }
       inputs.add(order + " " + text);
       return text.equals("audit") ? List.of(new Action.Send("ledger", new Fact(text))) : List.of();
-    } else if (input instanceof Input.Expired(String order, String ignored)) {
+    } else if (input instanceof Input.Expired(String order, String _)) {
       Runnable once = pause;
       pause = () -> {};
       once.run();

@@ -190,10 +190,10 @@ class CurrentFormsTest {
     append("MoneyIn", "{'amount':1}", "{}");
     Projection payments = payments(CURRENT, "Paid");
     run(EVOLVED, payments);
-    projector(EVOLVED).rebuild(payments, 2, unused -> {});
+    projector(EVOLVED).rebuild(payments, 2, _ -> {});
     Projector cli = projector(JsonEvents.of());
 
-    assertThatThrownBy(() -> cli.rebuild(payments, 1, unused -> {}))
+    assertThatThrownBy(() -> cli.rebuild(payments, 1, _ -> {}))
         .hasMessageContaining("in that application");
     assertThatThrownBy(() -> cli.retry(payments, "order-1"))
         .hasMessageContaining("in that application");
@@ -218,15 +218,15 @@ class CurrentFormsTest {
         payments("", "Other").on(Paid.class, (paid, db) -> {}).on(Tipped.class, needsPayment);
 
     for (Projection projection : List.of(inSql, inJava)) {
-      assertThatThrownBy(() -> projector(EVOLVED).rebuild(projection, 2, unused -> {}))
+      assertThatThrownBy(() -> projector(EVOLVED).rebuild(projection, 2, _ -> {}))
           .hasMessageContainingAll("erased events of [MoneyIn]", "JsonEvents.forgotten");
     }
 
     JsonEvents replacing =
         EVOLVED.forgotten(Paid.class, erased -> new Paid(BigDecimal.ZERO, "XXX"));
-    assertThatThrownBy(() -> projector(replacing).rebuild(inJava, 1, unused -> {}))
+    assertThatThrownBy(() -> projector(replacing).rebuild(inJava, 1, _ -> {}))
         .hasMessageNotContaining("erased");
-    projector(replacing).rebuild(inSql, 1, unused -> {});
+    projector(replacing).rebuild(inSql, 1, _ -> {});
     assertThat(run(replacing, inSql)).containsExactly("Paid 0 XXX");
   }
 }

@@ -193,7 +193,7 @@ abstract class FaultContract extends VersionContract {
     try (var running = projector.async(Bank.BALANCES)) {
       assertThat(running.await(bank.deposit("ann", 1, 13, 2), LONG)).isTrue();
 
-      assertThatThrownBy(() -> projector.rebuild(broken, 2, unused -> {}))
+      assertThatThrownBy(() -> projector.rebuild(broken, 2, _ -> {}))
           .isInstanceOf(ProjectionException.class)
           .hasMessageContaining("unlucky");
 
@@ -223,7 +223,7 @@ abstract class FaultContract extends VersionContract {
       bank.deposit("ann", 1, 13, 2);
       assertThat(running.await(bank.deposit("bob", 4), LONG)).isTrue();
       cured.set(true);
-      projector.rebuild(fixed, 1, unused -> {});
+      projector.rebuild(fixed, 1, _ -> {});
       assertThat(running.await(bank.deposit("ann", 5), LONG)).isTrue();
     }
     assertThat(Bank.shown(database())).isEqualTo(bank.expected());
@@ -239,7 +239,7 @@ abstract class FaultContract extends VersionContract {
     }
     assertThat(rows("totals")).isZero();
 
-    projector().rebuild(Bank.BALANCES.version(2), 1, unused -> {});
+    projector().rebuild(Bank.BALANCES.version(2), 1, _ -> {});
 
     for (String gone : List.of("totals", "totals_g1")) {
       assertThatThrownBy(() -> rows(gone)).isInstanceOf(SQLException.class);

@@ -127,7 +127,7 @@ final class ParallelWorkersIT {
           try {
             racing.on(event, db);
             db.connection();
-          } catch (SQLException ignored) {
+          } catch (SQLException _) {
             // A careless handler would lose this charge.
           }
         });
@@ -214,7 +214,7 @@ final class ParallelWorkersIT {
     var gate =
         new WriteGate(
             projector.adapter(revenue((event, db) -> {}), 2).context, Duration.ofMillis(20));
-    try (var unused = gate.enter(true)) {
+    try (var _ = gate.enter(true)) {
       Thread other = Thread.ofPlatform().start(() -> gate.enter(true).close());
       assertThat(other.join(Await.TIMEOUT)).isTrue();
     }

@@ -100,7 +100,7 @@ final class PostgresProjectionIT extends FaultContract {
       var filled = new CountDownLatch(1);
       var rebuild =
           new FutureTask<>(() -> {
-            projector.rebuild(Bank.BALANCES, 1, unused -> filled.countDown());
+            projector.rebuild(Bank.BALANCES, 1, _ -> filled.countDown());
             return true;
           });
       Thread.ofPlatform().start(rebuild);

@@ -177,7 +177,7 @@ abstract class ProjectionContract {
       assertThat(running.await(bank.deposit("bad", 5), LONG)).isTrue();
 
       assertThat(Bank.shown(database())).containsEntry("bad", (1 * 3 + 4) * 3 + 5L);
-      projector.rebuild(projection, 1, unused -> {});
+      projector.rebuild(projection, 1, _ -> {});
       assertThat(Bank.shown(database())).containsEntry("bad", (1 * 3 + 4) * 3 + 5L);
     }
   }
@@ -294,7 +294,7 @@ abstract class ProjectionContract {
       assertThatThrownBy(() -> running.await(last, LONG))
           .isInstanceOf(ProjectionException.class)
           .hasMessageContaining("its tables were built by version 1: rebuild it");
-      projector.rebuild(second, 1, unused -> {});
+      projector.rebuild(second, 1, _ -> {});
       assertThat(running.await(last, LONG)).isTrue();
       assertThat(Bank.shown(database())).containsEntry("ann", 7L);
     }
@@ -371,7 +371,7 @@ abstract class ProjectionContract {
                 bank.log, Bank.EVENTS, new Database(database()), registry, QUICK));
     long last = bank.deposit("ann", 1);
     Ownership before = generations.current(Bank.BALANCES);
-    projector().rebuild(Bank.BALANCES, 1, unused -> {});
+    projector().rebuild(Bank.BALANCES, 1, _ -> {});
 
     assertThatThrownBy(() -> generations.createNext(Bank.BALANCES, before, 1, -1))
         .isInstanceOf(ProjectionException.class)

@@ -116,7 +116,7 @@ class ProjectionListenerTest {
   @Test
   void aLiveProjectionReportsItsProgress() throws Exception {
     Projection watch = Projection.named("watch").on(Deposited.class, (event, db) -> {});
-    try (var unused = projector(100).live(watch)) {
+    try (var _ = projector(100).live(watch)) {
       bank.deposit("ann", 1, 2);
       // A slow page is reported in parts.
       String report = "";

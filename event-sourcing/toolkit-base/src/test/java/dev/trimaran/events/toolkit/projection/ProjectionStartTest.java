@@ -66,7 +66,7 @@ class ProjectionStartTest {
 
   @Test
   void tablesExistWhenInlineReturns() throws Exception {
-    try (var unused = projector.inline(names(TABLE, INSERT))) {
+    try (var _ = projector.inline(names(TABLE, INSERT))) {
       assertThat(column("SELECT name FROM names")).isEmpty();
     }
   }
@@ -75,8 +75,7 @@ class ProjectionStartTest {
   void tablesExistWhenAsyncReturnsInEachOfSeveralInstances() throws Exception {
     Callable<List<String>> instance =
         () -> {
-          try (var unused =
-              Projector.of(bank.log, Bank.EVENTS, database).async(names(TABLE, INSERT))) {
+          try (var _ = Projector.of(bank.log, Bank.EVENTS, database).async(names(TABLE, INSERT))) {
             return column("SELECT name FROM names");
           }
         };
@@ -108,7 +107,7 @@ class ProjectionStartTest {
   @Test
   void anOlderInstanceLeavesNewerTablesAlone() throws Exception {
     Projection old = names(TABLE, INSERT);
-    try (var unused = projector.async(old.version(2));
+    try (var _ = projector.async(old.version(2));
         var standby = projector.async(old)) {
       assertThat(standby.failure())
           .get()
@@ -116,8 +115,7 @@ class ProjectionStartTest {
           .contains("older than version 2")
           .doesNotContain("rebuild it");
     }
-    assertThatThrownBy(() -> projector.rebuild(old, 1, unused -> {}))
-        .hasMessageContaining("older than");
+    assertThatThrownBy(() -> projector.rebuild(old, 1, _ -> {})).hasMessageContaining("older than");
     assertThatThrownBy(() -> projector.retry(old, "account-ann"))
         .hasMessageContaining("older than");
     assertThat(Projector.list(database).getFirst().version()).isEqualTo(2);
@@ -131,7 +129,7 @@ class ProjectionStartTest {
     Projection next = names(TABLE, INSERT).version(2);
     try (var running = projector.async(next)) {
       assertThat(running.failure()).get().asString().endsWith("rebuild it");
-      projector.rebuild(next, 1, unused -> {});
+      projector.rebuild(next, 1, _ -> {});
       assertThat(running.await(bank.deposit("bob"), LONG)).isTrue();
       assertThat(running.await(bank.deposit("cy"), LONG)).isTrue();
       assertThat(running.failure()).isEmpty();
@@ -151,7 +149,7 @@ class ProjectionStartTest {
       Projection projection =
           names(schema, "INSERT INTO {names} VALUES (? || ' from names {names}')");
       run(projection, last);
-      projector.rebuild(projection.version(2), 1, unused -> {});
+      projector.rebuild(projection.version(2), 1, _ -> {});
       assertThat(column("SELECT name FROM names"))
           .as(schema)
           .containsExactly("ann from names {names}");
@@ -173,15 +171,15 @@ class ProjectionStartTest {
         names(
             "CREATE TABLE IF NOT EXISTS names (name VARCHAR(40))", "INSERT INTO names VALUES (?)");
     run(bare, bank.deposit("ann"));
-    assertThatThrownBy(() -> projector.rebuild(bare, 1, unused -> {}))
+    assertThatThrownBy(() -> projector.rebuild(bare, 1, _ -> {}))
         .hasMessageContaining("creates names without braces");
     Projection braced = names(TABLE, INSERT).version(2);
-    assertThatThrownBy(() -> projector.rebuild(braced, 1, unused -> {}))
+    assertThatThrownBy(() -> projector.rebuild(braced, 1, _ -> {}))
         .hasMessageContaining("already has a table names");
     assertThat(column("SELECT name FROM names")).containsExactly("ann");
 
     execute("DROP TABLE names");
-    projector.rebuild(braced, 1, unused -> {});
+    projector.rebuild(braced, 1, _ -> {});
     assertThat(column("SELECT name FROM names")).containsExactly("ann");
   }
 

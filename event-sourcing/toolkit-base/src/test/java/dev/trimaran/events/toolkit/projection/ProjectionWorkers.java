@@ -21,7 +21,7 @@ public final class ProjectionWorkers {
     Await.until(
         "the checkpoint passes position " + position,
         () -> {
-          var unused = running.await(position, Duration.ofMillis(10));
+          var _ = running.await(position, Duration.ofMillis(10));
           return running.position() > position;
         });
   }
@@ -30,7 +30,7 @@ public final class ProjectionWorkers {
   public static void claimOnce(Projector projector, Projection projection) {
     OwnedProjection adapter = projector.adapter(projection, 1);
     try {
-      var unused = adapter.claim();
+      var _ = adapter.claim();
       adapter.release();
     } catch (SQLException e) {
       throw new AssertionError(e);

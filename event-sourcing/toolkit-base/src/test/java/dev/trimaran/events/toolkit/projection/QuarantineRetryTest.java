@@ -146,7 +146,7 @@ final class QuarantineRetryTest {
     Projector.of(bank.log, Bank.EVENTS, database(), options, clock).retry(projection, STREAM);
     assertThat(Bank.shown(database())).isEqualTo(bank.expected());
     assertThat(Projector.list(database()).getFirst().quarantined()).isEmpty();
-    projector(bank.log).rebuild(Bank.BALANCES, 1, unused -> {});
+    projector(bank.log).rebuild(Bank.BALANCES, 1, _ -> {});
     assertThat(Bank.shown(database())).isEqualTo(bank.expected());
   }
 

@@ -36,7 +36,7 @@ final class RebuildTest {
     try (var running = projector.inline(Bank.BALANCES)) {
       write(bank, running);
 
-      assertThatThrownBy(() -> projector.rebuild(Bank.BALANCES, 1, unused -> write(bank, running)))
+      assertThatThrownBy(() -> projector.rebuild(Bank.BALANCES, 1, _ -> write(bank, running)))
           .isInstanceOf(ProjectionException.class)
           .hasMessageContaining("give it more workers");
 

@@ -54,7 +54,7 @@ class ReportingRunTest {
             });
     long last = bank.deposit("ann", 13);
     List<ProjectionReport> ofStandby = new CopyOnWriteArrayList<>();
-    try (var unused = projector("a.db", heard::add).async(broken, 2)) {
+    try (var _ = projector("a.db", heard::add).async(broken, 2)) {
       hear("balances", State.RUNNING, last + 1, 1);
       try (var standby = projector("a.db", ofStandby::add).async(broken)) {
         ProjectionWorkers.awaitPassed(standby, last);
@@ -68,14 +68,14 @@ class ReportingRunTest {
   void reportsFailingAtThePositionOfAStop() throws Exception {
     Projection broken = Bank.BALANCES.on(Deposited.class, (event, db) -> db.update("no SQL"));
     long last = bank.deposit("ann", 13);
-    try (var unused = projector("a.db", heard::add).async(broken)) {
+    try (var _ = projector("a.db", heard::add).async(broken)) {
       hear("balances", State.FAILING, last, 1);
     }
   }
 
   @Test
   void reportsFailingIfTheDatabaseIsUnavailable() throws Exception {
-    try (var unused = projector("absent/a.db", heard::add).async(Bank.BALANCES)) {
+    try (var _ = projector("absent/a.db", heard::add).async(Bank.BALANCES)) {
       hear("balances", State.FAILING, -1, 0);
     }
   }
@@ -83,7 +83,7 @@ class ReportingRunTest {
   @Test
   void aLiveProjectionReportsItsPosition() throws Exception {
     Projection watch = Projection.named("watch").on(Deposited.class, (event, db) -> {});
-    try (var unused = projector("a.db", heard::add).live(watch)) {
+    try (var _ = projector("a.db", heard::add).live(watch)) {
       hear("watch", State.RUNNING, bank.deposit("ann", 1, 2) + 1, 0);
     }
   }

@@ -104,7 +104,7 @@ class SqlProjectionTest {
 
     try (var running = projector.inline(SqlProjection.parse(TEXT))) {
       assertThat(running.await(bank.deposit("ann", 4), Await.TIMEOUT)).isTrue();
-      projector.rebuild(SqlProjection.parse(TEXT), 1, unused -> {});
+      projector.rebuild(SqlProjection.parse(TEXT), 1, _ -> {});
     }
 
     assertThat(Projector.list(database).getFirst().quarantined()).isEmpty();

@@ -59,13 +59,13 @@ final class History {
               "dunning",
               Decider.<Input<Opened>, Integer, Action>of(
                   0,
-                  (input, unused) ->
+                  (input, _) ->
                       switch (input) {
                         case Happened(Opened opened) ->
                             List.of(new Remember(opened), new Remind(LATE, Duration.ofDays(1)));
                         case Expired(String owner, String deadline) ->
                             List.of(new Send("bill-" + owner, new Bill(new BigDecimal("4.90"))));
-                        case Input.Refused<Opened> ignored -> List.of();
+                        case Input.Refused<Opened> _ -> List.of();
                       },
                   (actions, action) -> actions + 1))
           .follows(Opened.class, Opened::owner)

@@ -181,13 +181,13 @@ class JsonEventsTest {
         EVENTS.changed("Posted", 1, data -> data.put("carrier", "post")).renamed("Mailed", "Sent");
     assertThat(events.renamed("Posted", "Mailed").read(recorded("Posted", 1, "{}")))
         .containsExactly(new Order.Sent("post"));
-    assertThatThrownBy(() -> events.changed("Sent", 1, unused -> {}).renamed("Posted", "Mailed"))
+    assertThatThrownBy(() -> events.changed("Sent", 1, _ -> {}).renamed("Posted", "Mailed"))
         .hasMessageContaining("already has its own version history");
   }
 
   @Test
   void rejectsInvalidUpcasters() {
-    assertThatThrownBy(() -> TODAY.changed("Placed", 2, unused -> {}))
+    assertThatThrownBy(() -> TODAY.changed("Placed", 2, _ -> {}))
         .hasMessage(
             "Placed is currently at version 3, so the next upcaster must start from"
                 + " that version, not from 2");

@@ -41,9 +41,9 @@ final class CommandOracle implements ProcessListener {
   }
 
   void executed(Billing.Note note, Billing.Outcome outcome, Instance instance) {
-    executors.computeIfAbsent(note.name(), unused -> new HashSet<>()).add(instance);
+    executors.computeIfAbsent(note.name(), _ -> new HashSet<>()).add(instance);
     world.trace(() -> "command " + note.name() + " is " + outcome);
-    outcomes.computeIfAbsent(note.name(), unused -> new HashSet<>()).add(outcome);
+    outcomes.computeIfAbsent(note.name(), _ -> new HashSet<>()).add(outcome);
   }
 
   /** Only a proof from before the job counts, because a running job can lose its lease. */

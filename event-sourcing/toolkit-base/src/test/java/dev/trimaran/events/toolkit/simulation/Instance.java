@@ -157,7 +157,7 @@ final class Instance {
       resume(started.getLast());
       return;
     }
-    var unused = Thread.interrupted(); // All nested jobs share this flag.
+    var _ = Thread.interrupted(); // All nested jobs share this flag.
     nested.push(job);
     try {
       job.work().run(0);
@@ -167,7 +167,7 @@ final class Instance {
   }
 
   private void resume(StartedJob job) {
-    var unused = Thread.interrupted(); // A nested job can leave this flag.
+    var _ = Thread.interrupted(); // A nested job can leave this flag.
     current = job;
     job.code.resume();
     current = null;

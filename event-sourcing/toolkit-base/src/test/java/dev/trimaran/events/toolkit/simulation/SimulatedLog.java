@@ -142,8 +142,7 @@ final class SimulatedLog {
   }
 
   JsonNode json(RecordedEvent event) {
-    return parsed.computeIfAbsent(
-        event, unused -> JsonMapper.shared().readTree(event.event().data()));
+    return parsed.computeIfAbsent(event, _ -> JsonMapper.shared().readTree(event.event().data()));
   }
 
   static String text(RecordedEvent event) {

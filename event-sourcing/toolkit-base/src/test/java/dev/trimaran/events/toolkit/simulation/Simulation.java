@@ -294,7 +294,7 @@ final class Simulation implements AutoCloseable {
       List.copyOf(retired).forEach(Instance::step);
       retired.removeIf(instance -> !instance.hasStartedJobs());
     }
-    var unused = Thread.interrupted();
+    var _ = Thread.interrupted();
     depth--;
   }
 

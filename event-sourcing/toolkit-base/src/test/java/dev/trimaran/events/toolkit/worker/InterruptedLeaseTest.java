@@ -49,7 +49,7 @@ class InterruptedLeaseTest {
     worker.accept(input);
     for (int i = 0; i < 20; i++) {
       Optional.ofNullable(worker.take(true)).ifPresent(job -> job.run(0));
-      var unused = Thread.interrupted();
+      var _ = Thread.interrupted();
     }
   }
 

@@ -46,11 +46,10 @@ final class Deletions {
 
   AppendResult delete(String stream, ExpectedRevision expected, Duration timeout) {
     return switch (expected) {
-      case ExpectedRevision.NoStream ignored -> request(stream, expected, timeout);
-      case ExpectedRevision.Exactly ignored -> request(stream, expected, timeout);
-      case ExpectedRevision.Any ignored -> deleteAtCurrentRevision(stream, expected, timeout);
-      case ExpectedRevision.StreamExists ignored ->
-          deleteAtCurrentRevision(stream, expected, timeout);
+      case ExpectedRevision.NoStream _ -> request(stream, expected, timeout);
+      case ExpectedRevision.Exactly _ -> request(stream, expected, timeout);
+      case ExpectedRevision.Any _ -> deleteAtCurrentRevision(stream, expected, timeout);
+      case ExpectedRevision.StreamExists _ -> deleteAtCurrentRevision(stream, expected, timeout);
     };
   }
 

@@ -47,10 +47,10 @@ final class LogMessages {
   static StreamAppend write(dev.trimaran.events.toolkit.log.StreamAppend write) {
     var message = StreamAppend.newBuilder().setStream(write.stream());
     switch (write.expected()) {
-      case ExpectedRevision.Any ignored -> message.setExpectation(StreamAppend.Expectation.ANY);
-      case ExpectedRevision.NoStream ignored ->
+      case ExpectedRevision.Any _ -> message.setExpectation(StreamAppend.Expectation.ANY);
+      case ExpectedRevision.NoStream _ ->
           message.setExpectation(StreamAppend.Expectation.NO_STREAM);
-      case ExpectedRevision.StreamExists ignored ->
+      case ExpectedRevision.StreamExists _ ->
           message.setExpectation(StreamAppend.Expectation.STREAM_EXISTS);
       case ExpectedRevision.Exactly(long revision) -> message.setRevision(revision);
     }

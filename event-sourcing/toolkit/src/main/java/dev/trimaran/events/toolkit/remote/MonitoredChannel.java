@@ -155,7 +155,7 @@ final class MonitoredChannel extends ManagedChannel {
           EventLogGrpc.getAwaitEventsMethod().toBuilder()
               .setFullMethodName("grpc.health.v1.Health/Check")
               .build();
-      var unused =
+      var _ =
           ClientCalls.futureUnaryCall(
               newCall(check, CallOptions.DEFAULT.withDeadlineAfter(10, TimeUnit.SECONDS)),
               AwaitEventsRequest.getDefaultInstance());

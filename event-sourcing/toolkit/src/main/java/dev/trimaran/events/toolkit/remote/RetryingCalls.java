@@ -106,7 +106,7 @@ final class RetryingCalls {
     var options = CallOptions.DEFAULT.withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS);
     CallOutcome<R> outcome =
         channels.call(
-            RetryPolicy.oneRound(unused -> false),
+            RetryPolicy.oneRound(_ -> false),
             channel -> ClientCalls.blockingUnaryCall(channel, method, options, request));
     if (outcome instanceof CallOutcome.Failed<R> failed) {
       throw exception(new Method<>(method, "", Duration.ZERO), failed, timeout);

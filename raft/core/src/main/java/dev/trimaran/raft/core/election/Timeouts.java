@@ -40,8 +40,8 @@ public final class Timeouts {
     return switch (state.role()) {
       case Follower follower -> follower.idleTicks(state.limits().electionTicks());
       case Leader leader -> leader.idleTicks(state.limits());
-      case PreCandidate ignored -> 0;
-      case Candidate ignored -> 0;
+      case PreCandidate _ -> 0;
+      case Candidate _ -> 0;
     };
   }
 
@@ -97,8 +97,8 @@ public final class Timeouts {
           progress.connectionLost();
         }
       }
-      case PreCandidate ignored -> {}
-      case Candidate ignored -> {}
+      case PreCandidate _ -> {}
+      case Candidate _ -> {}
     }
   }
 }

@@ -36,10 +36,9 @@ public final class Votes {
     }
     return switch (state.role()) {
       case Follower follower -> follower.hasActiveLeader(state.limits().electionTicks());
-      case Leader ignored ->
-          true; // if the leader has lost its quorum, it will soon step down anyway
-      case PreCandidate ignored -> false;
-      case Candidate ignored -> false;
+      case Leader _ -> true; // if the leader has lost its quorum, it will soon step down anyway
+      case PreCandidate _ -> false;
+      case Candidate _ -> false;
     };
   }
 
@@ -92,10 +91,10 @@ public final class Votes {
         }
         return result == VoteResult.WON;
       }
-      case Follower ignored -> {
+      case Follower _ -> {
         return false;
       }
-      case Leader ignored -> {
+      case Leader _ -> {
         return false;
       }
     }

@@ -44,19 +44,19 @@ final class Dispatch {
       case Message.AppendResponse m when current -> onAppendResponse(state, from, m);
       case Message.SnapshotChunk m -> chunk(state, from, m);
       case Message.SnapshotResponse m when current -> SnapshotSending.onResponse(state, from, m);
-      case Message.TimeoutNow ignored when current -> onTimeoutNow(state);
+      case Message.TimeoutNow _ when current -> onTimeoutNow(state);
       case Message.ForwardedProposals m -> ProposalHandler.forwarded(state, from, m);
       case Message.ProposalsRefused m -> ProposalHandler.onRejected(state, m);
       case Message.ReadIndexRequest m -> LeaderReads.onRequest(state, from, m);
       case Message.ReadIndexResponse m -> FollowerReads.onResponse(state, m);
-      case Message.RejoinRequest ignored -> Rejoin.onRequest(state, from);
-      case Message.RejoinResponse ignored -> {
+      case Message.RejoinRequest _ -> Rejoin.onRequest(state, from);
+      case Message.RejoinResponse _ -> {
         // The core ignores this message. Admission, in the node module, handles it.
       }
       // The remaining messages are from an earlier term.
-      case Message.AppendResponse ignored -> {}
-      case Message.SnapshotResponse ignored -> {}
-      case Message.TimeoutNow ignored -> {}
+      case Message.AppendResponse _ -> {}
+      case Message.SnapshotResponse _ -> {}
+      case Message.TimeoutNow _ -> {}
     }
   }
 
@@ -121,9 +121,9 @@ final class Dispatch {
         Checks.that(follower.leader() == null, "a term must have at most one leader");
         Transitions.follow(state, from);
       }
-      case PreCandidate ignored -> Transitions.follow(state, from);
-      case Candidate ignored -> Transitions.follow(state, from);
-      case Leader ignored -> Checks.that(false, "a term must have at most one leader");
+      case PreCandidate _ -> Transitions.follow(state, from);
+      case Candidate _ -> Transitions.follow(state, from);
+      case Leader _ -> Checks.that(false, "a term must have at most one leader");
     }
   }
 }

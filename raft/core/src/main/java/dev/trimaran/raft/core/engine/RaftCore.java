@@ -107,7 +107,7 @@ public final class RaftCore implements Consensus, IdleTicks {
 
   private void dispatch(Input input) {
     switch (input) {
-      case Input.Tick ignored -> tick();
+      case Input.Tick _ -> tick();
       case Input.Received i -> Dispatch.message(state, i.from(), i.message());
       case Input.Proposed i -> ProposalHandler.onProposed(state, i.proposals());
       case Input.ReadRequested i -> FollowerReads.onReadRequested(state, i.id());
@@ -192,7 +192,7 @@ public final class RaftCore implements Consensus, IdleTicks {
       case Follower follower -> Optional.of(follower.timer().view());
       case PreCandidate pre -> Optional.of(pre.timer().view());
       case Candidate candidate -> Optional.of(candidate.timer().view());
-      case Leader ignored -> Optional.empty();
+      case Leader _ -> Optional.empty();
     };
   }
 

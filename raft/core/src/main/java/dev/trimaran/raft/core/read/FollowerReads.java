@@ -32,8 +32,8 @@ public final class FollowerReads {
           follower.reads().add(id);
         }
       }
-      case PreCandidate ignored -> state.out().emit(new Effect.ReadRefused(id, Refusal.NO_LEADER));
-      case Candidate ignored -> state.out().emit(new Effect.ReadRefused(id, Refusal.NO_LEADER));
+      case PreCandidate _ -> state.out().emit(new Effect.ReadRefused(id, Refusal.NO_LEADER));
+      case Candidate _ -> state.out().emit(new Effect.ReadRefused(id, Refusal.NO_LEADER));
     }
   }
 

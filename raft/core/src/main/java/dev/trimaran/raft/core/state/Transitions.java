@@ -104,8 +104,8 @@ public final class Transitions {
           }
         }
       }
-      case PreCandidate ignored -> {}
-      case Candidate ignored -> {}
+      case PreCandidate _ -> {}
+      case Candidate _ -> {}
     }
   }
 

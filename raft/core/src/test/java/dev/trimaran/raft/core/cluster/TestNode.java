@@ -176,11 +176,11 @@ public final class TestNode {
         disk.compact(e.firstIndex());
         log.headMap(e.firstIndex()).clear();
       }
-      case Effect.ReadReady ignored -> {}
-      case Effect.ReadRefused ignored -> {}
-      case Effect.ProposalsRefused ignored -> {}
-      case Effect.TransferEnded ignored -> {}
-      case Effect.RoleChanged ignored -> {}
+      case Effect.ReadReady _ -> {}
+      case Effect.ReadRefused _ -> {}
+      case Effect.ProposalsRefused _ -> {}
+      case Effect.TransferEnded _ -> {}
+      case Effect.RoleChanged _ -> {}
     }
   }
 

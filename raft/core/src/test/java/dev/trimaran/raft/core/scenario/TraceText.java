@@ -70,12 +70,12 @@ final class TraceText {
               "Chunk of "
                   + m.snapshotIndex()
                   + (m.installed() ? " installed" : " next " + m.nextOffset());
-          case Message.RejoinRequest ignored -> "Rejoin?";
+          case Message.RejoinRequest _ -> "Rejoin?";
           case Message.RejoinResponse m -> "Rejoin after " + m.barrier();
-          case Message.TimeoutNow ignored -> "TimeoutNow";
+          case Message.TimeoutNow _ -> "TimeoutNow";
           case Message.ForwardedProposals m -> "Forwarded " + m.proposals().size();
           case Message.ProposalsRefused m -> "Refused " + m.ids() + " " + m.why();
-          case Message.ReadIndexRequest ignored -> "ReadIndex?";
+          case Message.ReadIndexRequest _ -> "ReadIndex?";
           case Message.ReadIndexResponse m -> "ReadIndex " + m.index();
         };
     return words + " term=" + message.term();

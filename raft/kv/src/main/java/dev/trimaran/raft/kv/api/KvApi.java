@@ -205,7 +205,7 @@ public final class KvApi implements AutoCloseable {
             }
           }
         };
-    var unused = timer.scheduleWithFixedDelay(guarded, ms, ms, TimeUnit.MILLISECONDS);
+    var _ = timer.scheduleWithFixedDelay(guarded, ms, ms, TimeUnit.MILLISECONDS);
   }
 
   /** Returns the services to register with a gRPC server. */

@@ -55,8 +55,8 @@ final class Captures {
   StoreCapture take() {
     while (true) {
       // The pin comes first, so that nothing is freed after the moment has been chosen.
-      try (Pins.Pin unused = store.pin(0)) {
-        Moment moment = store.read(ignored -> now());
+      try (Pins.Pin _ = store.pin(0)) {
+        Moment moment = store.read(_ -> now());
         List<Version> versions = new ArrayList<>();
         store
             .newest()

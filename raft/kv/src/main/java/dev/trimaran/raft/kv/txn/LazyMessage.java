@@ -82,9 +82,9 @@ public final class LazyMessage extends AbstractMessage {
       case TxnResponse txn -> heapBytes(txn.getResponsesList());
       case ResponseOp op when op.hasResponsePut() || op.hasResponseRange() ->
           MESSAGE_BYTES + heapBytes(op.getResponseRange());
-      case PutResponse ignored -> MESSAGE_BYTES;
-      case LeaseKeepAliveResponse ignored -> 0;
-      case KeyValue ignored -> MESSAGE_BYTES;
+      case PutResponse _ -> MESSAGE_BYTES;
+      case LeaseKeepAliveResponse _ -> 0;
+      case KeyValue _ -> MESSAGE_BYTES;
       case Message message -> MESSAGE_BYTES / 4 + heapBytes(message.getAllFields().values());
       default -> MESSAGE_BYTES / 4;
     };

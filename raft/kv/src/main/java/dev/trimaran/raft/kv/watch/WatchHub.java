@@ -251,7 +251,7 @@ public final class WatchHub {
   public boolean catchUp(int limit) {
     lock.lock();
     try {
-      return store.<Boolean>read(unused -> {
+      return store.<Boolean>read(_ -> {
         if (store.restoreCount() != restoreCount) {
           return false; // a restore is in progress, and restored() will reposition the watches
         }

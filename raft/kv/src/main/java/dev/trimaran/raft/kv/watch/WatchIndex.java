@@ -31,7 +31,7 @@ final class WatchIndex {
       return;
     }
     if (watch.spec.span().isSingleKey()) {
-      byKey.computeIfAbsent(key(watch), unused -> new LinkedHashSet<>(2)).add(watch);
+      byKey.computeIfAbsent(key(watch), _ -> new LinkedHashSet<>(2)).add(watch);
     } else {
       bySpan.add(watch);
     }

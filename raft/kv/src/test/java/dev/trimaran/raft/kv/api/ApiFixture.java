@@ -52,7 +52,7 @@ public final class ApiFixture implements AutoCloseable {
 
   public ApiFixture(KvLimits limits, Optional<String> rootPassword, HistoryRetention retention)
       throws IOException {
-    this(limits, rootPassword, retention, unused -> {});
+    this(limits, rootPassword, retention, _ -> {});
   }
 
   /** Calls {@code beforeStart} to set up the node's state before the API starts. */
@@ -73,7 +73,7 @@ public final class ApiFixture implements AutoCloseable {
         new MemoryAccount(plan),
         Optional.empty(),
         new HistoryRetention.All(),
-        unused -> {});
+        _ -> {});
   }
 
   private ApiFixture(

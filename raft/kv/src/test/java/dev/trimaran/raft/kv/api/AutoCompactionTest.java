@@ -37,7 +37,7 @@ class AutoCompactionTest {
   }
 
   private static List<String> run(HistoryRetention retention, int minutes) {
-    return run(retention, minutes, unused -> true, unused -> true);
+    return run(retention, minutes, _ -> true, _ -> true);
   }
 
   @Test
@@ -80,22 +80,16 @@ class AutoCompactionTest {
 
   @Test
   void aNewLeaderRunsAnOverdueCompaction() {
-    assertThat(
-            run(new HistoryRetention.Revisions(100), 15, second -> second >= 400, unused -> true))
+    assertThat(run(new HistoryRetention.Revisions(100), 15, second -> second >= 400, _ -> true))
         .containsExactly("420:321", "720:621");
     assertThat(
-            run(
-                new HistoryRetention.Period(Duration.ofMinutes(5)),
-                12,
-                s -> s >= 400,
-                unused -> true))
+            run(new HistoryRetention.Period(Duration.ofMinutes(5)), 12, s -> s >= 400, _ -> true))
         .containsExactly("420:121", "720:421");
   }
 
   @Test
   void retriesAFailedCompactionAfterThirtySeconds() {
-    assertThat(
-            run(new HistoryRetention.Revisions(100), 10, unused -> true, second -> second >= 350))
+    assertThat(run(new HistoryRetention.Revisions(100), 10, _ -> true, second -> second >= 350))
         .containsExactly("300:201", "330:201", "360:201", "600:501");
   }
 }

@@ -59,7 +59,7 @@ public final class LocalNode implements RaftNode {
   public synchronized CompletableFuture<StateMachine.Result> propose(byte[] command) {
     CompletableFuture<Void> held = commit;
     if (held != null && !held.isDone()) {
-      return held.thenCompose(unused -> propose(command));
+      return held.thenCompose(_ -> propose(command));
     }
     RaftException.Reason reason = failure;
     if (reason != null) {

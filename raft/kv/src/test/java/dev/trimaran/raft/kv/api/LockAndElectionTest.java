@@ -59,7 +59,7 @@ class LockAndElectionTest {
     elections = ElectionGrpc.newBlockingStub(fixture.channel);
     leases = LeaseGrpc.newBlockingStub(fixture.channel);
     for (long id : List.of(A, B, C)) {
-      var unused = leases.leaseGrant(LeaseGrantRequest.newBuilder().setID(id).setTTL(600).build());
+      var _ = leases.leaseGrant(LeaseGrantRequest.newBuilder().setID(id).setTTL(600).build());
     }
   }
 
@@ -85,7 +85,7 @@ class LockAndElectionTest {
   }
 
   private void unlock(String key) {
-    var unused = locks.unlock(UnlockRequest.newBuilder().setKey(copyFromUtf8(key)).build());
+    var _ = locks.unlock(UnlockRequest.newBuilder().setKey(copyFromUtf8(key)).build());
   }
 
   /** Returns once the call waits: it then watches its predecessor and its own key. */
@@ -117,7 +117,7 @@ class LockAndElectionTest {
     unlock("job/a");
     assertThat(second.next().getKey().toStringUtf8()).isEqualTo("job/c");
     third.assertNothingMore();
-    var unused = leases.leaseRevoke(LeaseRevokeRequest.newBuilder().setID(C).build());
+    var _ = leases.leaseRevoke(LeaseRevokeRequest.newBuilder().setID(C).build());
     assertThat(third.next().getKey().toStringUtf8()).isEqualTo("job/b");
     assertThat(watches()).isZero();
   }
@@ -125,7 +125,7 @@ class LockAndElectionTest {
   @Test
   void aKeyOfTheClientRecipeHoldsTheLockToo() {
     var put = PutRequest.newBuilder().setKey(copyFromUtf8("job/c")).setLease(C).build();
-    var unused = KVGrpc.newBlockingStub(fixture.channel).put(put);
+    var _ = KVGrpc.newBlockingStub(fixture.channel).put(put);
     var waiter = waiter(A, Context.ROOT);
     unlock("job/c");
     assertThat(waiter.next().getKey().toStringUtf8()).isEqualTo("job/a");
@@ -136,7 +136,7 @@ class LockAndElectionTest {
     lock(A);
     var expired = waiter(B, Context.ROOT);
     var next = waiter(C, Context.ROOT);
-    var unused = leases.leaseRevoke(LeaseRevokeRequest.newBuilder().setID(B).build());
+    var _ = leases.leaseRevoke(LeaseRevokeRequest.newBuilder().setID(B).build());
     assertThat(expired.end().getDescription()).isEqualTo("mutex: session is expired");
     long released = fixture.machine.reader().revision() + 1;
     unlock("job/a");
@@ -227,7 +227,7 @@ class LockAndElectionTest {
     proclaim(first.toBuilder().clearLease().build(), "a3");
     assertThat(elections.leader(JOB).getKv().getLease()).isEqualTo(A);
     second.assertNothingMore();
-    var unused = elections.resign(ResignRequest.newBuilder().setLeader(first).build());
+    var _ = elections.resign(ResignRequest.newBuilder().setLeader(first).build());
     proclaim(second.next().getLeader(), "b2");
     assertRefused(Code.UNKNOWN, "election: not leader", () -> proclaim(first, "late"));
     assertRefused(
@@ -240,7 +240,7 @@ class LockAndElectionTest {
   }
 
   private void proclaim(LeaderKey leader, String value) {
-    var unused =
+    var _ =
         elections.proclaim(
             ProclaimRequest.newBuilder().setLeader(leader).setValue(copyFromUtf8(value)).build());
   }

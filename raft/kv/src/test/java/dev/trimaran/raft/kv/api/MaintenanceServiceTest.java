@@ -21,7 +21,7 @@ class MaintenanceServiceTest {
   void responsesHaveTheFieldsThatEtcd36Added() throws IOException {
     try (var fixture = new ApiFixture()) {
       var put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build();
-      var unused = KVGrpc.newBlockingStub(fixture.channel).put(put);
+      var _ = KVGrpc.newBlockingStub(fixture.channel).put(put);
       var maintenance = MaintenanceGrpc.newBlockingStub(fixture.channel);
 
       var status = maintenance.status(StatusRequest.getDefaultInstance());

@@ -157,7 +157,7 @@ class AuthAtApplyTest {
     AuthFixture lagging = AuthFixture.unused();
     KvReader other = lagging.machine.reader();
     List<Long> revisionsSeen = new ArrayList<>();
-    other.onAuthChange(unused -> revisionsSeen.add(other.revision()));
+    other.onAuthChange(_ -> revisionsSeen.add(other.revision()));
 
     lagging.restore(store.snapshot());
     lagging.attempt(new AddRole("alice"));

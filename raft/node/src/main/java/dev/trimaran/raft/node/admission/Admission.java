@@ -412,7 +412,7 @@ public final class Admission {
           context.codec().storageId(storage);
           sendHandshakes();
         });
-    directories.drop(unused -> true); // the recorded IDs may be outdated
+    directories.drop(_ -> true); // the recorded IDs may be outdated
   }
 
   /** Returns whether a message may be passed to the core. */

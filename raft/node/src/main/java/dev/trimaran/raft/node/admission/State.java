@@ -62,26 +62,26 @@ sealed interface State {
   /** Returns whether the diagram has an arrow from this state to the given state. */
   default boolean leadsTo(State next) {
     return switch (this) {
-      case CreatingId unused -> next instanceof Newborn;
-      case Newborn unused -> next instanceof Member || next instanceof Rejoining;
-      case Checking unused -> next instanceof Participating || next instanceof ReplacingId;
-      case ReplacingId unused -> next instanceof Rejoining;
-      case Rejoining unused -> next instanceof Announcing;
-      case Announcing unused -> next instanceof Member;
-      case Member unused -> false;
+      case CreatingId _ -> next instanceof Newborn;
+      case Newborn _ -> next instanceof Member || next instanceof Rejoining;
+      case Checking _ -> next instanceof Participating || next instanceof ReplacingId;
+      case ReplacingId _ -> next instanceof Rejoining;
+      case Rejoining _ -> next instanceof Announcing;
+      case Announcing _ -> next instanceof Member;
+      case Member _ -> false;
     };
   }
 
   /** Returns how the member file records this state. */
   default MemberState stored() {
     return switch (this) {
-      case CreatingId unused -> MemberState.NEWBORN;
-      case Newborn unused -> MemberState.NEWBORN;
+      case CreatingId _ -> MemberState.NEWBORN;
+      case Newborn _ -> MemberState.NEWBORN;
       case Checking checking -> checking.next().stored();
-      case ReplacingId unused -> MemberState.REJOINING;
-      case Rejoining unused -> MemberState.REJOINING;
-      case Announcing unused -> MemberState.REJOINED;
-      case Member unused -> MemberState.MEMBER;
+      case ReplacingId _ -> MemberState.REJOINING;
+      case Rejoining _ -> MemberState.REJOINING;
+      case Announcing _ -> MemberState.REJOINED;
+      case Member _ -> MemberState.MEMBER;
     };
   }
 

@@ -84,7 +84,7 @@ public final class ReplicatedState {
       }
       disk.beforeBlocking();
       try {
-        boolean unused = retry.await(1, TimeUnit.SECONDS); // The timeout is for shouldStop.
+        boolean _ = retry.await(1, TimeUnit.SECONDS); // The timeout is for shouldStop.
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         throw new InterruptedIOException("the replay was interrupted");
@@ -122,15 +122,15 @@ public final class ReplicatedState {
     long sequence = CommandCodec.sequence(data);
     long lowest = CommandCodec.lowestUnacknowledged(data);
     return switch (sessions.lookup(session, sequence, lowest, entry.index())) {
-      case Lookup.Fresh<Object> ignored -> {
+      case Lookup.Fresh<Object> _ -> {
         Object result =
             machine.applyInPlace(entry.index(), entry.term(), data, CommandCodec.HEADER_BYTES);
         sessions.record(session, sequence, result);
         yield result;
       }
       case Lookup.Previous<Object> previous -> previous.result();
-      case Lookup.Stale<Object> ignored -> null;
-      case Lookup.Full<Object> ignored -> null;
+      case Lookup.Stale<Object> _ -> null;
+      case Lookup.Full<Object> _ -> null;
     };
   }
 

@@ -273,8 +273,8 @@ public final class Driver implements Poller {
           admission.onStartCheckReply(from, startCheckReply);
       case Frame.Ask ask -> components.peerRequests().answer(from, ask);
       case Frame.Answer answer -> components.peerRequests().onResponse(from, answer);
-      case Frame.EntriesWanted ignored -> repair(from, onReceived.frame());
-      case Frame.EntriesFound ignored -> repair(from, onReceived.frame());
+      case Frame.EntriesWanted _ -> repair(from, onReceived.frame());
+      case Frame.EntriesFound _ -> repair(from, onReceived.frame());
     }
   }
 

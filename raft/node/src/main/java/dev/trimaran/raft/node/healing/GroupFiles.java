@@ -118,7 +118,7 @@ final class GroupFiles implements ScrubbedFiles {
    */
   private void replaceLogBySnapshot() {
     CompletableFuture<Long> taken = new CompletableFuture<>();
-    var unused = taken.thenAcceptAsync(index -> wal.compact(index + 1), mainLoop);
+    var _ = taken.thenAcceptAsync(index -> wal.compact(index + 1), mainLoop);
     parts.takeSnapshot().accept(taken);
   }
 }

@@ -93,7 +93,7 @@ public final class Healer implements Healing, Poller {
   public CompletableFuture<Integer> scrub() {
     CompletableFuture<Integer> call = new CompletableFuture<>();
     calls.add(call);
-    var unused = call.whenComplete((result, failure) -> calls.remove(call));
+    var _ = call.whenComplete((result, failure) -> calls.remove(call));
     loop.execute(() -> scrub.requestPass(call));
     if (stopped) {
       failCalls();

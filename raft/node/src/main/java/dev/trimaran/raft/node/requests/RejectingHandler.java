@@ -14,8 +14,8 @@ public record RejectingHandler(NodeContext context, String message)
       case Event.Propose propose ->
           context.proposals().fail(propose.pending(), Failure.STOPPED, message);
       case Event.Read read -> context.reads().fail(read.call(), Failure.STOPPED, message);
-      case Event.Received ignored -> {}
-      case Event.Unreachable ignored -> {}
+      case Event.Received _ -> {}
+      case Event.Unreachable _ -> {}
     }
   }
 }

@@ -18,7 +18,7 @@ public final class SharedFuture<T extends @Nullable Object> {
 
   public SharedFuture(CompletableFuture<T> source) {
     this.source = source;
-    var unused = source.copy().whenComplete(view::follow);
+    var _ = source.copy().whenComplete(view::follow);
   }
 
   /** Returns a future with the outcome of the source. No caller can affect that of another. */
@@ -30,7 +30,7 @@ public final class SharedFuture<T extends @Nullable Object> {
   /** The methods that complete a future have no effect, or apply to a copy that they return. */
   private static final class View<T extends @Nullable Object> extends CompletableFuture<T> {
     void follow(T value, @Nullable Throwable failure) {
-      var unused = failure == null ? super.complete(value) : super.completeExceptionally(failure);
+      var _ = failure == null ? super.complete(value) : super.completeExceptionally(failure);
     }
 
     @Override

@@ -43,7 +43,7 @@ public record FoundSnapshot(SnapshotStore.@Nullable Stored intact, @Nullable Dam
         // A late deletion could remove the next snapshot's temporary file. A failed one is
         // harmless.
         new BlockingDisk(disk)
-            .await(done -> disk.delete(path, Disk.IoQueue.BULK, ignored -> done.done(null)));
+            .await(done -> disk.delete(path, Disk.IoQueue.BULK, _ -> done.done(null)));
       }
     }
     Damaged damaged = null;

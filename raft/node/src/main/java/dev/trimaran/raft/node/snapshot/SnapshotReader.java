@@ -77,7 +77,7 @@ public final class SnapshotReader implements Closeable {
 
   /** Reads and verifies the rest of the file. */
   public void verify() throws IOException {
-    long unused = verify(Long.MAX_VALUE);
+    long _ = verify(Long.MAX_VALUE);
   }
 
   /** Verifies about {@code bytes} more bytes. Returns the number read, which is 0 at the end. */

@@ -289,7 +289,7 @@ public final class SnapshotStore {
       pending = null;
     }
     if (pending == null) {
-      Consumer<IOException> retryLater = unused -> retryTask = () -> writeChunk(meta, offset, data);
+      Consumer<IOException> retryLater = _ -> retryTask = () -> writeChunk(meta, offset, data);
       pending =
           offset == 0
               ? openEmpty(RECEIVED_TEMPORARY_PATH, retryLater)

@@ -61,7 +61,7 @@ public final class MachineRecovery {
       }
       if (stored.intact()) {
         // Verify the log first: after a partial replay, the state machine could not start over.
-        var unused = StoredState.configurationAt(snapshot.meta().index(), disk, config, kept);
+        var _ = StoredState.configurationAt(snapshot.meta().index(), disk, config, kept);
       }
       config
           .logger()

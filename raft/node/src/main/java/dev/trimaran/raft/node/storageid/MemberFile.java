@@ -158,7 +158,7 @@ public final class MemberFile {
     if (!(failure instanceof DiskFullException)) {
       onFailure.accept(failure);
     } else {
-      disk.delete(TEMPORARY_PATH, Disk.IoQueue.BULK, unused -> loop.execute(() -> writing = false));
+      disk.delete(TEMPORARY_PATH, Disk.IoQueue.BULK, _ -> loop.execute(() -> writing = false));
     }
   }
 

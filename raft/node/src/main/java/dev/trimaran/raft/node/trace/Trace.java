@@ -269,18 +269,18 @@ public final class Trace implements Consensus, IdleTicks {
   private static boolean isRoutine(Message message) {
     return switch (message) {
       case Message.AppendResponse response -> response.success();
-      case Message.AppendRequest ignored -> true;
-      case Message.ForwardedProposals ignored -> true;
-      case Message.ProposalsRefused ignored -> true;
-      case Message.ReadIndexRequest ignored -> true;
-      case Message.ReadIndexResponse ignored -> true;
-      case Message.SnapshotChunk ignored -> true;
-      case Message.SnapshotResponse ignored -> true;
-      case Message.VoteRequest ignored -> false;
-      case Message.VoteResponse ignored -> false;
-      case Message.TimeoutNow ignored -> false;
-      case Message.RejoinRequest ignored -> false;
-      case Message.RejoinResponse ignored -> false;
+      case Message.AppendRequest _ -> true;
+      case Message.ForwardedProposals _ -> true;
+      case Message.ProposalsRefused _ -> true;
+      case Message.ReadIndexRequest _ -> true;
+      case Message.ReadIndexResponse _ -> true;
+      case Message.SnapshotChunk _ -> true;
+      case Message.SnapshotResponse _ -> true;
+      case Message.VoteRequest _ -> false;
+      case Message.VoteResponse _ -> false;
+      case Message.TimeoutNow _ -> false;
+      case Message.RejoinRequest _ -> false;
+      case Message.RejoinResponse _ -> false;
     };
   }
 
@@ -305,10 +305,10 @@ public final class Trace implements Consensus, IdleTicks {
       case Message.ForwardedProposals m -> line.with("entries", m.proposals().size());
       case Message.ReadIndexResponse m -> line.with("index", m.index());
       case Message.RejoinResponse m -> line.with("index", m.barrier());
-      case Message.TimeoutNow ignored -> {}
-      case Message.ProposalsRefused ignored -> {}
-      case Message.ReadIndexRequest ignored -> {}
-      case Message.RejoinRequest ignored -> {}
+      case Message.TimeoutNow _ -> {}
+      case Message.ProposalsRefused _ -> {}
+      case Message.ReadIndexRequest _ -> {}
+      case Message.RejoinRequest _ -> {}
     }
     end(line);
   }

@@ -48,7 +48,7 @@ final class IndexFile {
       file.write(0, bytes, failure -> {});
       file.sync(failure -> {
         if (failure == null) {
-          disk.rename(temporary, path, Disk.IoQueue.BULK, ignored -> {});
+          disk.rename(temporary, path, Disk.IoQueue.BULK, _ -> {});
         }
       });
       file.close();

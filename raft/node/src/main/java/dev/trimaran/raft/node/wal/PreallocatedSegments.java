@@ -223,9 +223,7 @@ final class PreallocatedSegments {
     } else {
       // A retry must wait for the deletion, or it would fill a file that then loses its name.
       disk.delete(
-          Layout.path(number),
-          Disk.IoQueue.BULK,
-          unused -> loop.execute(() -> handleFailure(failure)));
+          Layout.path(number), Disk.IoQueue.BULK, _ -> loop.execute(() -> handleFailure(failure)));
     }
   }
 

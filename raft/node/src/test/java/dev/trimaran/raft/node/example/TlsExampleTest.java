@@ -59,7 +59,7 @@ class TlsExampleTest {
       a.peer(B, b.address());
       b.peer(A, a.address());
       try (RaftNode first = start(a, A);
-          RaftNode unused = start(b, B)) {
+          RaftNode _ = start(b, B)) {
         while (first.readIndex().handle((result, failure) -> failure != null).join()) {
           assertThat(first.stopped()).isNotDone();
         }

@@ -124,8 +124,8 @@ public final class DeepCopy {
           case SortedSet<?> sorted -> new TreeSet<>((Comparator<Object>) sorted.comparator());
           case HashSet<?> _ when keepsHashing && collection.getClass() == HashSet.class ->
               new HashSet<>();
-          case Set<?> ignored -> new LinkedHashSet<>();
-          case Deque<?> ignored -> new LinkedList<>();
+          case Set<?> _ -> new LinkedHashSet<>();
+          case Deque<?> _ -> new LinkedList<>();
           default -> new ArrayList<>();
         };
     collection.forEach(element -> copy.add(copy(element, depth)));

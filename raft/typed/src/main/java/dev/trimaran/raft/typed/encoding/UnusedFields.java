@@ -77,7 +77,7 @@ final class UnusedFields {
     if (!isEmpty(field.getValue())) {
       throw unknown.get();
     }
-    omitted.computeIfAbsent(field, unused -> unknown.get());
+    omitted.computeIfAbsent(field, _ -> unknown.get());
   }
 
   /** Reads the trailer, and throws unless every skipped field had its initial value. */

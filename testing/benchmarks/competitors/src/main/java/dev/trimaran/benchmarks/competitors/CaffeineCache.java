@@ -26,7 +26,7 @@ public final class CaffeineCache implements Function<String, @Nullable String> {
 
   /** Returns a function that reads a key, and loads the given value if the key is missing. */
   public UnaryOperator<String> loader(String value) {
-    return key -> cache.get(key, unused -> value);
+    return key -> cache.get(key, _ -> value);
   }
 
   @Override

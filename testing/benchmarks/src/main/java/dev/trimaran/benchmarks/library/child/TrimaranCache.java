@@ -29,7 +29,7 @@ public final class TrimaranCache implements Function<String, @Nullable String> {
 
   /** Returns a function that reads a key, and loads the given value if the key is missing. */
   public UnaryOperator<String> loader(String value) {
-    return key -> cache.getOrLoad(key, ttl, unused -> value);
+    return key -> cache.getOrLoad(key, ttl, _ -> value);
   }
 
   @Override

@@ -74,7 +74,7 @@ public final class ClusterLayout {
 
   public int port(int node, Port port) {
     return ports
-        .computeIfAbsent(node, unused -> FreePorts.pick(Port.values().length))
+        .computeIfAbsent(node, _ -> FreePorts.pick(Port.values().length))
         .get(port.ordinal());
   }
 

@@ -44,7 +44,7 @@ public final class ClusterUnderTest implements AutoCloseable {
   private final List<Node> nodes = new CopyOnWriteArrayList<>();
 
   private volatile Connector connector = Connector.CLEAR_TEXT;
-  private Function<Node, List<String>> extraFlags = unused -> List.of();
+  private Function<Node, List<String>> extraFlags = _ -> List.of();
 
   private ClusterUnderTest(ClusterSpec spec, ServerGroup group) {
     this.spec = spec;
@@ -396,7 +396,7 @@ public final class ClusterUnderTest implements AutoCloseable {
     await(
         spec.timeout(),
         List.of(),
-        () -> found.updateAndGet(unused -> leader(role)).isEmpty() ? "there is no leader" : "");
+        () -> found.updateAndGet(_ -> leader(role)).isEmpty() ? "there is no leader" : "");
     return found.get().orElseThrow();
   }
 

@@ -51,8 +51,8 @@ public final class ServerGroup implements AutoCloseable {
     } catch (FileSystemException e) {
       String reason =
           switch (e) {
-            case AccessDeniedException ignored -> "permission denied";
-            case FileAlreadyExistsException ignored -> "it is not a directory";
+            case AccessDeniedException _ -> "permission denied";
+            case FileAlreadyExistsException _ -> "it is not a directory";
             default -> Objects.requireNonNullElse(e.getReason(), "it cannot be created");
           };
       throw new IOException(
@@ -73,7 +73,7 @@ public final class ServerGroup implements AutoCloseable {
   public synchronized ServerProcess server(String name) {
     ServerProcess server =
         servers.computeIfAbsent(
-            name, unused -> new ServerProcess(name, directory.resolve(name + ".log")));
+            name, _ -> new ServerProcess(name, directory.resolve(name + ".log")));
     if (closed) {
       server.close();
     }

@@ -68,8 +68,7 @@ final class Connection implements AutoCloseable {
     // A longer pause would be measured as a longer outage.
     Duration pause = Duration.ofMillis(RETRY_MILLIS);
     Deadline deadline = Deadline.after(timeout.toNanos(), TimeUnit.NANOSECONDS);
-    var policy =
-        RetryPolicy.repeating(unused -> true, new ExponentialBackoff(pause, pause), deadline);
+    var policy = RetryPolicy.repeating(_ -> true, new ExponentialBackoff(pause, pause), deadline);
     return client.call(policy, work) instanceof CallOutcome.Succeeded<T> succeeded
         ? Optional.of(succeeded.value())
         : Optional.empty();

@@ -122,7 +122,7 @@ public final class MixedRun {
         Schedule one = nemesis -> stepRunner.run(nemesis, steps.next());
         yield one.repeatedFor(duration, plan.every());
       }
-      case Script.ReplaceEveryMachine ignored ->
+      case Script.ReplaceEveryMachine _ ->
           new Steps(plan.seed(), plan.faults(), true)
               .replaceEveryMachine().stream()
                   .<Schedule>map(step -> nemesis -> stepRunner.run(nemesis, step))

@@ -71,7 +71,7 @@ final class Waves implements Workload {
       description.add(lane.load().name() + " " + shape.name());
       active.add(new Burst(node, lane.tally(), random.split()));
       if (lane.load() instanceof Store store) {
-        active.getLast().start(1, 1, unused -> store.freeSpace(node));
+        active.getLast().start(1, 1, _ -> store.freeSpace(node));
       }
       shape.start().accept(active.getLast());
     }

@@ -165,8 +165,7 @@ public final class KeyValueWorkload implements Workload {
     RecordingClient one =
         direct.computeIfAbsent(
             endpoint,
-            unused ->
-                new RecordingClient(connect(List.of(endpoint), 0, LONG_TIMEOUT), recorder, meter));
+            _ -> new RecordingClient(connect(List.of(endpoint), 0, LONG_TIMEOUT), recorder, meter));
     List<CompletableFuture<?>> reads = new ArrayList<>();
     for (String key : SharedKeysClient.KEYS) {
       reads.add(one.call(nextDirect++, new Command.Get(key)));
@@ -217,7 +216,7 @@ public final class KeyValueWorkload implements Workload {
     Verdict verdict =
         new LinearizabilityChecker<>(new KeyValueSpecification(), Budget.DEFAULT).check(history);
     switch (verdict) {
-      case Verdict.Legal ignored -> {}
+      case Verdict.Legal _ -> {}
       case Verdict.Illegal illegal -> violations.add(illegal.explanation());
       case Verdict.Unknown unknown ->
           unchecked.add("linearizability could not be determined: " + unknown.reason());

@@ -130,7 +130,7 @@ class ToolkitTest {
       case Deposit(int cents) -> List.of(new Deposited(cents));
       case Transfer(UUID id, String to, int cents) when cents <= balance ->
           List.of(new Sent(id, to, cents));
-      case Transfer ignored ->
+      case Transfer _ ->
           throw new IllegalStateException("insufficient funds: the balance is " + balance);
     };
   }

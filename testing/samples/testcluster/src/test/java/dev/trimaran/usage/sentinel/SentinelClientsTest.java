@@ -54,7 +54,7 @@ class SentinelClientsTest {
     retry.untilAsserted(() -> add.accept("lost in the crash"));
     cluster.killCachePrimary();
     retry.untilAsserted(() -> add.accept("new"));
-    assertThat(retry.until(members, unused -> true)).containsExactlyInAnyOrder("replicated", "new");
+    assertThat(retry.until(members, _ -> true)).containsExactlyInAnyOrder("replicated", "new");
   }
 
   @Test

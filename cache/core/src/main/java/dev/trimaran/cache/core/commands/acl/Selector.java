@@ -236,7 +236,7 @@ final class Selector {
     }
     if (!allCommands
         && !commands.contains(spec.name())
-        && firstArguments.computeIfAbsent(spec.name(), unused -> new HashSet<>()).add(parts[1])) {
+        && firstArguments.computeIfAbsent(spec.name(), _ -> new HashSet<>()).add(parts[1])) {
       rules.add("+" + name);
     }
     return true;

@@ -170,7 +170,7 @@ final class BitFields {
    */
   private static @Nullable Long after(Operation operation, long before) {
     return switch (operation) {
-      case Get ignored -> before;
+      case Get _ -> before;
       case Set set -> applyOverflow(set.type(), set.value(), 0, set.overflow());
       case Increment add -> applyOverflow(add.type(), before, add.increment(), add.overflow());
     };

@@ -61,7 +61,7 @@ final class ClientFilters {
     return switch (type.toLowerCase(Locale.ROOT)) {
       case "normal" -> session -> !session.isSubscribed();
       case "pubsub" -> Session::isSubscribed;
-      case "master", "replica", "slave" -> unused -> false;
+      case "master", "replica", "slave" -> _ -> false;
       default -> throw new CommandException("ERR Unknown client type '" + type + "'");
     };
   }

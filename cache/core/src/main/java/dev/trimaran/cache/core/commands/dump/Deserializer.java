@@ -48,7 +48,7 @@ final class Deserializer {
   private long fieldNameBytes;
 
   Deserializer(ValueLimits limits, long seed) {
-    this(limits, seed, unused -> {});
+    this(limits, seed, _ -> {});
   }
 
   /** Creates a deserializer that reports its total memory before each element. */

@@ -62,7 +62,7 @@ final class FieldExpiry implements PeriodicTask {
    * expires.
    */
   void schedule(Keyspace keys, View key, long atMs) {
-    RankedMembers index = indexes.computeIfAbsent(keys.number(), unused -> new RankedMembers(seed));
+    RankedMembers index = indexes.computeIfAbsent(keys.number(), _ -> new RankedMembers(seed));
     if (index.score(key) != atMs) {
       index.put(key, atMs);
     }

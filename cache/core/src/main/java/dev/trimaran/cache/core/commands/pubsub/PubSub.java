@@ -111,7 +111,7 @@ public final class PubSub {
 
   void subscribe(SubscriptionKind kind, Subscriber listener, Name name) {
     if (kind.namesIn(listener.subscriptions()).add(name)) {
-      subscribers(kind).computeIfAbsent(name, unused -> new LinkedHashSet<>(2)).add(listener);
+      subscribers(kind).computeIfAbsent(name, _ -> new LinkedHashSet<>(2)).add(listener);
       listener.session().retain(Subscriptions.bytes(1, name.bytes().length));
       reportSubscribers(kind, name);
     }
@@ -214,13 +214,13 @@ public final class PubSub {
     }
     return audience == Audience.SHARD
         ? deliverToShard(channel, message)
-        : deliverToChannel(channel, message, unused -> true);
+        : deliverToChannel(channel, message, _ -> true);
   }
 
   /** Delivers a message that was published on another node. */
   public void deliver(Audience audience, byte[] channel, byte[] message) {
     switch (audience) {
-      case CHANNEL -> deliverToChannel(channel, message, unused -> true);
+      case CHANNEL -> deliverToChannel(channel, message, _ -> true);
       case EVENT -> deliverToChannel(channel, message, Subscriber::receivesRemoteEvents);
       case SHARD -> deliverToShard(channel, message);
     }

@@ -20,7 +20,7 @@ public final class SubscriberCounts {
 
   /** Sets the number of subscribers. A count of 0 removes the channel or pattern. */
   public void set(SubscriptionKind kind, Name name, int subscribers) {
-    Map<Name, Integer> byName = counts.computeIfAbsent(kind, unused -> new LinkedHashMap<>());
+    Map<Name, Integer> byName = counts.computeIfAbsent(kind, _ -> new LinkedHashMap<>());
     int before = byName.size();
     if (subscribers == 0) {
       byName.remove(name);

@@ -132,7 +132,7 @@ public final class Libraries {
   public void replace(List<String> names, List<byte[]> codes) {
     names.stream().filter(byName::containsKey).forEach(this::remove);
     removedElsewhere.addAll(names);
-    interpreter.withoutLimits(() -> add(codes, Policy.REPLACE, () -> () -> true, unused -> {}));
+    interpreter.withoutLimits(() -> add(codes, Policy.REPLACE, () -> () -> true, _ -> {}));
     while (removedElsewhere.size() > MAX_REMOVED_NAMES) {
       removedElsewhere.removeFirst();
     }

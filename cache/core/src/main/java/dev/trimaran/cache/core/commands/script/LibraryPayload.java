@@ -19,7 +19,7 @@ public final class LibraryPayload {
    * @throws CommandException if the payload is corrupt or contains anything but libraries
    */
   public static List<byte[]> codes(byte[] payload) {
-    return codes(payload, unused -> {});
+    return codes(payload, _ -> {});
   }
 
   static List<byte[]> codes(byte[] payload, LongConsumer beforeCode) {

@@ -124,7 +124,7 @@ final class CommandCommands {
   }
 
   private void list(Call call) {
-    Predicate<CommandSpec> filter = unused -> true;
+    Predicate<CommandSpec> filter = _ -> true;
     if (call.count() != 2) {
       if (call.count() != 5 || !call.arguments().text(2).equalsIgnoreCase("filterby")) {
         throw CommandErrors.SYNTAX;
@@ -144,7 +144,7 @@ final class CommandCommands {
 
   private static Predicate<CommandSpec> filter(String kind, String value) {
     return switch (kind.toLowerCase(Locale.ROOT)) {
-      case "module" -> unused -> false;
+      case "module" -> _ -> false;
       case "aclcat" -> spec -> Categories.of(spec).contains(value.toLowerCase(Locale.ROOT));
       case "pattern" -> {
         View pattern =

@@ -40,7 +40,7 @@ public final class Latencies {
     if (thresholdMs == 0 || ms < thresholdMs) {
       return;
     }
-    History history = byEvent.computeIfAbsent(event, unused -> new History());
+    History history = byEvent.computeIfAbsent(event, _ -> new History());
     history.maxMs = Math.max(history.maxMs, ms);
     Sample last = history.samples.peekLast();
     long second = nowMs / 1000;

@@ -28,16 +28,16 @@ final class NoEffectParameters {
   static void register(Settings settings) {
     for (String flag : FLAGS) {
       String[] words = flag.split(" ", 2);
-      settings.add(words[0], ParameterType.flag(), words[1], unused -> {});
+      settings.add(words[0], ParameterType.flag(), words[1], _ -> {});
     }
     ParameterType natural = ParameterType.integer(0, Integer.MAX_VALUE);
-    settings.add("lfu-log-factor", natural, "10", unused -> {});
-    settings.add("lfu-decay-time", natural, "1", unused -> {});
-    settings.add("active-expire-effort", ParameterType.integer(1, 10), "1", unused -> {});
+    settings.add("lfu-log-factor", natural, "10", _ -> {});
+    settings.add("lfu-decay-time", natural, "1", _ -> {});
+    settings.add("active-expire-effort", ParameterType.integer(1, 10), "1", _ -> {});
     settings.add(
         "loglevel",
         ParameterType.oneOf("debug", "verbose", "notice", "warning"),
         "notice",
-        unused -> {});
+        _ -> {});
   }
 }

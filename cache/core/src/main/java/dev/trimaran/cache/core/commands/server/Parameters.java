@@ -46,7 +46,7 @@ public final class Parameters {
   }
 
   private void stored(String name, ParameterType kind, String value) {
-    settings.add(name, kind, value, unused -> {});
+    settings.add(name, kind, value, _ -> {});
   }
 
   private void memory(Databases databases) {

@@ -204,7 +204,7 @@ final class SetAlgebra {
     if (set == null) {
       return;
     }
-    set.forEach((member, unused) -> {
+    set.forEach((member, _) -> {
       for (SetValue other : excluded) {
         if (other != null && other.has(member)) {
           return;

@@ -136,6 +136,6 @@ final class SetMembers {
   /** Writes all members as a set reply. */
   static void writeReply(Reply reply, SetValue set) {
     reply.set(set.size());
-    set.forEach((member, unused) -> reply.bulk(member.array(), member.offset(), member.length()));
+    set.forEach((member, _) -> reply.bulk(member.array(), member.offset(), member.length()));
   }
 }

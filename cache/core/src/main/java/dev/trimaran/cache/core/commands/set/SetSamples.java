@@ -34,7 +34,7 @@ final class SetSamples {
         set.scan(
             cursor,
             request.count(),
-            (found, unused) -> {
+            (found, _) -> {
               if (request.accepts(found)) {
                 request.found(found);
               }
@@ -68,7 +68,7 @@ final class SetSamples {
       }
     } else {
       reply.array((int) Math.min(count, set.size()));
-      Sample.distinct(set, count, call, (found, unused) -> bulk(reply, found));
+      Sample.distinct(set, count, call, (found, _) -> bulk(reply, found));
     }
   }
 
@@ -119,7 +119,7 @@ final class SetSamples {
     }
     Reply reply = call.reply();
     List<byte[]> popped = new ArrayList<>();
-    Sample.distinct(set, count, call, (found, unused) -> popped.add(call.memory().copy(found)));
+    Sample.distinct(set, count, call, (found, _) -> popped.add(call.memory().copy(found)));
     call.memory().resizeResult(0);
     JournalBatch.reserve(call, popped);
     call.checkReply(popped.stream().mapToLong(each -> Call.bulkBytes(each.length)).sum());
@@ -136,7 +136,7 @@ final class SetSamples {
 
   private static void popAll(Call call, long handle, SetValue set) {
     long[] bytes = {0};
-    set.forEach((each, unused) -> bytes[0] += Call.bulkBytes(each.length()));
+    set.forEach((each, _) -> bytes[0] += Call.bulkBytes(each.length()));
     call.checkReply(bytes[0]);
     SetMembers.writeReply(call.reply(), set);
     call.dirty(set.size() - 1);

@@ -159,7 +159,7 @@ public final class SetValue implements CollectionValue, Sampleable {
   private void convertToStrings(IntegerSet numbers) {
     if (numbers.size() < MAX_LIST_MEMBERS) {
       PackedList small = new PackedList();
-      forEach((member, unused) -> small.add(member));
+      forEach((member, _) -> small.add(member));
       list = small;
     } else {
       PackedTable large = new PackedTable(seed);

@@ -77,7 +77,7 @@ public final class Settings {
 
   /** Adds a read-only parameter whose current value is read from a supplier. */
   public void fixed(String name, Supplier<String> value) {
-    Parameter parameter = new Parameter(ParameterType.text(), "", unused -> {}, value);
+    Parameter parameter = new Parameter(ParameterType.text(), "", _ -> {}, value);
     parameter.fixed = true;
     put(name, parameter);
   }

@@ -154,7 +154,7 @@ final class SortedSetReads {
           set,
           count,
           call,
-          (found, unused) ->
+          (found, _) ->
               SortedSets.writeElement(reply, found, scores ? set.score(found) : 0, scores));
     }
   }

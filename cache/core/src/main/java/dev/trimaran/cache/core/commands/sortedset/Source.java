@@ -67,7 +67,7 @@ final class Source {
     if (collection instanceof SortedSetValue sorted) {
       sorted.members().forEach(visitor);
     } else if (collection instanceof SetValue set) {
-      set.forEach((member, unused) -> visitor.visit(member, 1));
+      set.forEach((member, _) -> visitor.visit(member, 1));
     }
   }
 

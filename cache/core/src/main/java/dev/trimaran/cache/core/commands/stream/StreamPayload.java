@@ -94,7 +94,7 @@ public final class StreamPayload {
    * @throws BadPayloadException if the payload is malformed or inconsistent
    */
   public static StreamValue read(int type, RdbInput in) {
-    return read(type, in, unused -> {});
+    return read(type, in, _ -> {});
   }
 
   /** Reads a stream, and first passes it to {@code onCreated}, which can then watch its size. */

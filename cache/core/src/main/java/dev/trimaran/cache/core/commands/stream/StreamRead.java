@@ -239,7 +239,7 @@ final class StreamRead {
         return false;
       }
       replyKey(call, index);
-      replyEntries(call.reply(), entries, max, unused -> {});
+      replyEntries(call.reply(), entries, max, _ -> {});
       return true;
     }
     GroupAtKey found = new GroupAtKey(options.key(index), stream, group);

@@ -59,7 +59,7 @@ final class TrackedPrefixes {
   }
 
   void add(ClientTracking tracker, Name prefix) {
-    byPrefix.computeIfAbsent(prefix, unused -> new Prefix()).trackers.add(tracker);
+    byPrefix.computeIfAbsent(prefix, _ -> new Prefix()).trackers.add(tracker);
     if (tracker.prefixes.add(prefix)) {
       tracker.session.retain(bytes(1, prefix.bytes().length));
     }

@@ -149,7 +149,7 @@ public final class Tracking {
     }
     for (KeyArgument key : KeyPositions.of(spec, request)) {
       Name name = Name.of(request, key.index());
-      Readers keyReaders = readers.computeIfAbsent(name, unused -> new Readers());
+      Readers keyReaders = readers.computeIfAbsent(name, _ -> new Readers());
       long before = keyReaders.count() == 0 ? 0 : bytes(name, keyReaders);
       items += keyReaders.add(tracker.session.id(), trackers::containsKey);
       bytes += bytes(name, keyReaders) - before;

@@ -33,7 +33,7 @@ public final class Reply extends ReplyBuffer {
 
   /** Creates a buffer that overflows beyond the given size. */
   public Reply(long maxBytes) {
-    this(maxBytes, unused -> true);
+    this(maxBytes, _ -> true);
   }
 
   /**

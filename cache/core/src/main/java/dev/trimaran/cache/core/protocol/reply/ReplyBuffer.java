@@ -37,7 +37,7 @@ public abstract sealed class ReplyBuffer permits Reply {
   /** The room for the line break and the short elements that follow a large string. */
   private static final int SLACK_BYTES = 64;
 
-  private static final LongPredicate ALWAYS = unused -> true;
+  private static final LongPredicate ALWAYS = _ -> true;
 
   /** Receives the bytes of a buffer in order. */
   public interface Sink {

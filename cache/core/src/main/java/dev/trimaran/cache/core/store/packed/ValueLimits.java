@@ -23,16 +23,16 @@ public final class ValueLimits {
   /** The temporary memory that a command may always use. Only one command runs at a time. */
   static final long UNCHECKED_BYTES = 1 << 20;
 
-  private LongConsumer hold = unused -> {};
+  private LongConsumer hold = _ -> {};
   private IntSupplier journalCopies = () -> 0;
   private long tableBytes;
-  private LongPredicate haveReplicasRoom = unused -> true;
+  private LongPredicate haveReplicasRoom = _ -> true;
   private long requestGrowthBytes;
   private long stringBytes = MAX_STRING_BYTES;
   private BooleanSupplier isReplaying = () -> false;
   private long queryBytes = 1L << 30;
   private long clientLimitBytes = Long.MAX_VALUE;
-  private LongPredicate hasRoom = unused -> true;
+  private LongPredicate hasRoom = _ -> true;
   private long sparseHyperLogLogBytes = 3000;
   private long maxHashEntries = 512;
   private long maxHashValue = 64;

@@ -20,7 +20,7 @@ public final class RdbInput {
   private final byte[] array;
   private final int end;
   private int at;
-  private LongConsumer beforeString = unused -> {};
+  private LongConsumer beforeString = _ -> {};
 
   /**
    * Creates a reader for the payload in the given range. The reader stops before the footer, the

@@ -25,7 +25,7 @@ public final class RdbOutput {
   private int length;
 
   public RdbOutput() {
-    this(unused -> {});
+    this(_ -> {});
   }
 
   /** Creates an output that reports its total memory before each allocation. */

@@ -29,7 +29,7 @@ class AccumulatorTest {
               expected.put(member, Double.isNaN(before) ? score : before - score);
               accumulator.merge(member, score, (one, other) -> one - other);
             }
-            accumulator.finish(unused -> {});
+            accumulator.finish(_ -> {});
             assertThat(actual.size()).isEqualTo(expected.size());
             assertThat(actual.treeBytes()).isEqualTo(actual.recountTree());
             expected.forEach((member, score) -> {

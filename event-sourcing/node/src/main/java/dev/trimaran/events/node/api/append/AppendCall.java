@@ -106,7 +106,7 @@ public final class AppendCall implements StreamObserver<AppendReq> {
     return switch (result) {
       case CommandResult.Written written -> success(write, written);
       case CommandResult.Refused rejected -> wrongVersion(rejected.violations().getFirst());
-      case CommandResult.ConditionFailed ignored ->
+      case CommandResult.ConditionFailed _ ->
           throw Failures.invalid("this call does not support append conditions");
     };
   }
@@ -142,13 +142,13 @@ public final class AppendCall implements StreamObserver<AppendReq> {
       wrongVersion.setCurrentRevision(actual).setCurrentRevision2060(actual);
     }
     switch (violation.expected()) {
-      case ExpectedRevision.Any ignored -> wrongVersion.setExpectedAny(EMPTY).setAny2060(EMPTY);
-      case ExpectedRevision.NoStream ignored -> wrongVersion.setExpectedNoStream(EMPTY);
-      case ExpectedRevision.StreamExists ignored ->
+      case ExpectedRevision.Any _ -> wrongVersion.setExpectedAny(EMPTY).setAny2060(EMPTY);
+      case ExpectedRevision.NoStream _ -> wrongVersion.setExpectedNoStream(EMPTY);
+      case ExpectedRevision.StreamExists _ ->
           wrongVersion.setExpectedStreamExists(EMPTY).setStreamExists2060(EMPTY);
-      case ExpectedRevision.SoftDeleted ignored ->
+      case ExpectedRevision.SoftDeleted _ ->
           throw Failures.invalid("an append cannot expect a deleted stream");
-      case ExpectedRevision.Tombstoned ignored ->
+      case ExpectedRevision.Tombstoned _ ->
           throw Failures.invalid("an append cannot expect a deleted stream");
       case ExpectedRevision.Exactly(long revision) ->
           wrongVersion.setExpectedRevision(revision).setExpectedRevision2060(revision);

@@ -55,7 +55,7 @@ final class BatchResponses {
       case CommandResult.Written written -> response.setSuccess(success(append, written)).build();
       case CommandResult.Refused rejected ->
           response.setError(rejection(append.options, rejected.violations().getFirst())).build();
-      case CommandResult.ConditionFailed ignored ->
+      case CommandResult.ConditionFailed _ ->
           response.setError(badRequest("this call does not support append conditions")).build();
     };
   }
@@ -95,13 +95,13 @@ final class BatchResponses {
       wrongVersion.setCurrentStreamRevision(actual);
     }
     switch (violation.expected()) {
-      case ExpectedRevision.Any ignored -> wrongVersion.setExpectedAny(EMPTY);
-      case ExpectedRevision.StreamExists ignored -> wrongVersion.setExpectedStreamExists(EMPTY);
+      case ExpectedRevision.Any _ -> wrongVersion.setExpectedAny(EMPTY);
+      case ExpectedRevision.StreamExists _ -> wrongVersion.setExpectedStreamExists(EMPTY);
       case ExpectedRevision.Exactly(long revision) ->
           wrongVersion.setExpectedStreamPosition(revision);
-      case ExpectedRevision.NoStream ignored -> wrongVersion.setExpectedNoStream(EMPTY);
-      case ExpectedRevision.SoftDeleted ignored -> wrongVersion.setExpectedNoStream(EMPTY);
-      case ExpectedRevision.Tombstoned ignored -> wrongVersion.setExpectedNoStream(EMPTY);
+      case ExpectedRevision.NoStream _ -> wrongVersion.setExpectedNoStream(EMPTY);
+      case ExpectedRevision.SoftDeleted _ -> wrongVersion.setExpectedNoStream(EMPTY);
+      case ExpectedRevision.Tombstoned _ -> wrongVersion.setExpectedNoStream(EMPTY);
     }
     return status(
         Code.ALREADY_EXISTS,
@@ -121,7 +121,7 @@ final class BatchResponses {
 
   private static Status error(Throwable failure, int limit) {
     return switch (failure) {
-      case TimeoutException ignored -> timeout();
+      case TimeoutException _ -> timeout();
       case CompletionException wrapped when wrapped.getCause() != null ->
           error(wrapped.getCause(), limit);
       default -> error(Failures.of(failure), limit);

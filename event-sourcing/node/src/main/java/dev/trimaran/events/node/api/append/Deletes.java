@@ -62,7 +62,7 @@ public final class Deletes {
       case CommandResult.Written written -> written.position();
       case CommandResult.Refused rejected ->
           throw rejection(stream, expected, rejected.violations().getFirst().actual());
-      case CommandResult.ConditionFailed ignored ->
+      case CommandResult.ConditionFailed _ ->
           throw Failures.invalid("a delete does not support append conditions");
     };
   }

@@ -149,7 +149,7 @@ public final class GroupsService
     var filter = options.getAll().getFilter();
     var expression = filter.hasEventType() ? filter.getEventType() : filter.getStreamIdentifier();
     GroupDefinition definition;
-    try (Claim ignored = services.memory().task(Expressions.heapBytes(expression.getRegex()))) {
+    try (Claim _ = services.memory().task(Expressions.heapBytes(expression.getRegex()))) {
       definition = GroupOptions.definition(options, services.limits(), this::end);
     }
     var streams = new ReadableStreams(services);

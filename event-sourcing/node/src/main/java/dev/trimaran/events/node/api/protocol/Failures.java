@@ -327,8 +327,8 @@ public final class Failures {
       case StoreFullException full ->
           Status.RESOURCE_EXHAUSTED.withDescription(full.getMessage()).asRuntimeException();
 
-      case IOException ignored -> notReady("a read failed on this node: " + failure.getMessage());
-      case UncheckedIOException ignored ->
+      case IOException _ -> notReady("a read failed on this node: " + failure.getMessage());
+      case UncheckedIOException _ ->
           notReady("a read failed on this node: " + failure.getMessage());
       case IllegalArgumentException rejected -> invalid(String.valueOf(rejected.getMessage()));
       default ->

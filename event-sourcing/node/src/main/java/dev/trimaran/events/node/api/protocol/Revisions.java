@@ -16,11 +16,11 @@ public final class Revisions {
 
   public static long number(ExpectedRevision expected) {
     return switch (expected) {
-      case ExpectedRevision.Any ignored -> ANY;
-      case ExpectedRevision.NoStream ignored -> NO_STREAM;
-      case ExpectedRevision.StreamExists ignored -> EXISTS;
-      case ExpectedRevision.SoftDeleted ignored -> SOFT_DELETED;
-      case ExpectedRevision.Tombstoned ignored -> TOMBSTONED;
+      case ExpectedRevision.Any _ -> ANY;
+      case ExpectedRevision.NoStream _ -> NO_STREAM;
+      case ExpectedRevision.StreamExists _ -> EXISTS;
+      case ExpectedRevision.SoftDeleted _ -> SOFT_DELETED;
+      case ExpectedRevision.Tombstoned _ -> TOMBSTONED;
       case ExpectedRevision.Exactly(long revision) -> revision;
     };
   }

@@ -199,7 +199,7 @@ final class ReadReplies implements AutoCloseable {
         ? linked
             .read(
                 pageBytes,
-                ignored -> Optional.ofNullable(target.read(reader, links)),
+                _ -> Optional.ofNullable(target.read(reader, links)),
                 found -> EventSizes.of(found.orElse(null)),
                 out::isCancelled)
             .orElse(null)

@@ -152,7 +152,7 @@ public final class ReadableStreams {
   EventFilter residualFilter(EventFilter filter) {
     return index(filter).isEmpty()
         ? filter
-        : new EventFilter.Matching(EventFilter.Subject.STREAM, unused -> true);
+        : new EventFilter.Matching(EventFilter.Subject.STREAM, _ -> true);
   }
 
   private String index(EventFilter filter) {

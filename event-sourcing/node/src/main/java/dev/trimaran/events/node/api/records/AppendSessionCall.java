@@ -126,7 +126,7 @@ final class AppendSessionCall implements StreamObserver<AppendRequest> {
       }
       case CommandResult.Refused rejected ->
           throw RecordFailures.conflict(rejected.violations().getFirst());
-      case CommandResult.ConditionFailed ignored ->
+      case CommandResult.ConditionFailed _ ->
           throw Failures.invalid("this call does not support append conditions");
     };
   }

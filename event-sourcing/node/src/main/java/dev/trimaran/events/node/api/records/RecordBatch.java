@@ -63,8 +63,7 @@ final class RecordBatch {
 
   private ProposedEvent header(String stream, AppendRecord record) {
     long jsonBytes = PropertyDocument.workBytes(record);
-    try (Claim ignored =
-        jsonBytes > MemoryPool.SMALL_BYTES ? services.memory().task(jsonBytes) : null) {
+    try (Claim _ = jsonBytes > MemoryPool.SMALL_BYTES ? services.memory().task(jsonBytes) : null) {
       return ProposedRecords.header(stream, record, services.limits(), services.randomness());
     }
   }

@@ -101,7 +101,7 @@ record RecordsAppend(EventCommand.Append command, int checks) {
         yield response.build();
       }
       case CommandResult.Refused rejected -> throw rejection(rejected.violations());
-      case CommandResult.ConditionFailed ignored ->
+      case CommandResult.ConditionFailed _ ->
           throw Failures.invalid("this call does not support append conditions");
     };
   }

@@ -272,7 +272,7 @@ final class BatchAppendTest {
   @Tag("slow")
   void slowWritesTimeOutInDeadlineOrder() {
     Queue<CompletableFuture<CommandResult>> writes = new ConcurrentLinkedQueue<>();
-    fixture.writing(unused ->
+    fixture.writing(_ ->
         command -> {
           var write = new CompletableFuture<CommandResult>();
           writes.add(write);
@@ -329,8 +329,8 @@ final class BatchAppendTest {
   }
 
   private void failing(RaftException.Reason reason) {
-    fixture.writing(unused ->
-        command -> CompletableFuture.failedFuture(new RaftException(reason, "told to fail")));
+    fixture.writing(
+        _ -> command -> CompletableFuture.failedFuture(new RaftException(reason, "told to fail")));
   }
 
   @Test

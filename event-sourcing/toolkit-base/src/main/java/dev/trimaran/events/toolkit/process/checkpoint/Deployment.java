@@ -68,8 +68,7 @@ public record Deployment(
     Map<Scope, List<String>> types = new LinkedHashMap<>();
     stored
         .scopes()
-        .forEach(
-            (type, scope) -> types.computeIfAbsent(scope, unused -> new ArrayList<>()).add(type));
+        .forEach((type, scope) -> types.computeIfAbsent(scope, _ -> new ArrayList<>()).add(type));
     return new Deployment(
         versions.byType(),
         events,

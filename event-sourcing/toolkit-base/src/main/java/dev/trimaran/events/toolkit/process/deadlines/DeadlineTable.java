@@ -58,7 +58,7 @@ final class DeadlineTable {
 
   /** Adds a deadline from a snapshot with the given renames. */
   void restore(Entry entry, Map<String, String> stored) {
-    List<Entry> own = byProcess.computeIfAbsent(entry.process(), unused -> new ArrayList<>(1));
+    List<Entry> own = byProcess.computeIfAbsent(entry.process(), _ -> new ArrayList<>(1));
     if (stored.equals(renames)) {
       own.add(entry);
       return;

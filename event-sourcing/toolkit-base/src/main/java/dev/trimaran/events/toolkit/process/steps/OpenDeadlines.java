@@ -54,9 +54,9 @@ public final class OpenDeadlines {
           }
         }
         case ProcessStep.Entry.Cancelled(String name) -> open.remove(currentName.apply(name));
-        case ProcessStep.Entry.Ended ignored -> ended = true;
-        case ProcessStep.Entry.Sent ignored -> {}
-        case ProcessStep.Entry.Remembered ignored -> {}
+        case ProcessStep.Entry.Ended _ -> ended = true;
+        case ProcessStep.Entry.Sent _ -> {}
+        case ProcessStep.Entry.Remembered _ -> {}
       }
     }
     passedInstants.keySet().retainAll(open.keySet());
@@ -97,11 +97,11 @@ public final class OpenDeadlines {
         case ProcessStep.Entry.Reminded(String name, var after, var due, var instant) ->
             names.add(currentName.apply(name));
         case ProcessStep.Entry.Cancelled(String name) -> names.remove(currentName.apply(name));
-        case ProcessStep.Entry.Ended ignored -> {
+        case ProcessStep.Entry.Ended _ -> {
           return 0;
         }
-        case ProcessStep.Entry.Sent ignored -> {}
-        case ProcessStep.Entry.Remembered ignored -> {}
+        case ProcessStep.Entry.Sent _ -> {}
+        case ProcessStep.Entry.Remembered _ -> {}
       }
     }
     return names.size();

@@ -62,7 +62,7 @@ public final class CallThrottle {
     }
     int own = concurrency;
     while (true) {
-      try (Permit unused = call.enter(gate)) {
+      try (Permit _ = call.enter(gate)) {
         own = Math.min(own, currentLimit());
         T result = attempt.get();
         if (own == 1 || !isPoolTimeout(failureOf.apply(result))) {

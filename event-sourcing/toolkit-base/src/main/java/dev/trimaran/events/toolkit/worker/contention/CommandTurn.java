@@ -63,7 +63,7 @@ public final class CommandTurn implements AutoCloseable {
           CONTENDED.merge(
               key,
               new Contenders(new Gate(1, VALIDITY), 1),
-              (known, unused) -> new Contenders(known.gate(), known.commands() + 1));
+              (known, _) -> new Contenders(known.gate(), known.commands() + 1));
       held.add(() -> leave(key));
       held.add(call == null ? contenders.gate().enterUrgently() : call.enter(contenders.gate()));
     }
@@ -73,7 +73,7 @@ public final class CommandTurn implements AutoCloseable {
   private static void leave(Key key) {
     CONTENDED.computeIfPresent(
         key,
-        (unused, known) ->
+        (_, known) ->
             known.commands() == 1 ? null : new Contenders(known.gate(), known.commands() - 1));
   }
 

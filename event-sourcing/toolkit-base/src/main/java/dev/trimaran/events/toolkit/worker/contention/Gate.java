@@ -67,7 +67,7 @@ final class Gate {
         if (!own.equals(next())) {
           own.await();
         } else if (issued.getFirst().remainingNanos() > 0) {
-          var unused = own.awaitNanos(issued.getFirst().remainingNanos());
+          var _ = own.awaitNanos(issued.getFirst().remainingNanos());
         } else {
           issued.removeFirst();
         }

@@ -29,7 +29,7 @@ public final class SharedCheck {
   public boolean passes(BooleanSupplier check) {
     ParallelCall call = ParallelCall.current();
     long own = requests.incrementAndGet();
-    try (Permit unused = call == null ? Permit.NONE : call.enter(gate)) {
+    try (Permit _ = call == null ? Permit.NONE : call.enter(gate)) {
       if (passed.get() >= own) {
         return true;
       }

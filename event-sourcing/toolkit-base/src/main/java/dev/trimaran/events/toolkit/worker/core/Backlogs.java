@@ -136,7 +136,7 @@ final class Backlogs {
 
   /** Returns a key's backlog, extended to {@code last}. A new backlog starts at {@code from}. */
   Backlog open(String key, long from, long last) {
-    Backlog backlog = all.computeIfAbsent(key, unused -> new Backlog(key, from, last));
+    Backlog backlog = all.computeIfAbsent(key, _ -> new Backlog(key, from, last));
     backlog.last = Math.max(backlog.last, last);
     return backlog;
   }

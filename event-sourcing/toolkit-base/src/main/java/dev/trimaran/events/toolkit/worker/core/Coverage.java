@@ -61,7 +61,7 @@ public record Coverage(
     Map<String, Scope> widened = new TreeMap<>(scopes);
     for (String type : types) {
       rewound.merge(type, from, Math::min);
-      widened.computeIfPresent(type, (unused, scope) -> scope.widen(from));
+      widened.computeIfPresent(type, (_, scope) -> scope.widen(from));
     }
     return new Coverage(position, types, rewound, widened);
   }
@@ -106,8 +106,7 @@ public record Coverage(
     if (!missed.isEmpty()) {
       rest = new TreeMap<>(missed);
       for (String type : types) {
-        rest.computeIfPresent(
-            type, (unused, from) -> next >= position ? null : Math.max(from, next));
+        rest.computeIfPresent(type, (_, from) -> next >= position ? null : Math.max(from, next));
       }
       restScopes = new TreeMap<>(scopes);
       restScopes.keySet().retainAll(rest.keySet());

@@ -19,7 +19,7 @@ final class DueCount {
   }
 
   void remove(Item timer) {
-    byTimeUs.computeIfPresent(timer.timeUs(), (unused, timers) -> timers == 1 ? null : timers - 1);
+    byTimeUs.computeIfPresent(timer.timeUs(), (_, timers) -> timers == 1 ? null : timers - 1);
     if (timer.timeUs() <= countedUs) {
       count--;
     }

@@ -72,7 +72,7 @@ public final class WorkerCore {
   private boolean isClosing() {
     return switch (state) {
       case StandingBy() -> false;
-      case Holding ignored -> false;
+      case Holding _ -> false;
       case Draining draining -> draining.closes();
       case Releasing() -> true;
       case Closed() -> true;

@@ -36,7 +36,7 @@ class ContentionTest {
     var gate = new Gate(1, Duration.ofDays(1));
     List<Thread> waiting = new ArrayList<>();
     List<Thread> admitted = new CopyOnWriteArrayList<>();
-    try (Permit unused = gate.enter()) {
+    try (Permit _ = gate.enter()) {
       for (int i = 0; i < 3; i++) {
         Thread thread =
             Thread.ofPlatform()
@@ -81,12 +81,12 @@ class ContentionTest {
   void admitsAnUrgentThreadBeforeQueuedThreads() {
     var gate = new Gate(1, Duration.ofDays(1));
     List<Boolean> admitted = new CopyOnWriteArrayList<>();
-    try (Permit unusedFirst = gate.enter()) {
+    try (Permit _ = gate.enter()) {
       for (boolean isUrgent : List.of(false, true)) {
         awaitQueued(
             Thread.ofPlatform()
                 .start(() -> {
-                  try (Permit unused = isUrgent ? gate.enterUrgently() : gate.enter()) {
+                  try (Permit _ = isUrgent ? gate.enterUrgently() : gate.enter()) {
                     admitted.add(isUrgent);
                   }
                 }));
@@ -114,7 +114,7 @@ class ContentionTest {
       ParallelCall.run(
           UNTIMED,
           () -> {
-            try (Permit unused = share.acquire()) {
+            try (Permit _ = share.acquire()) {
               assertThat(share.acquire()).isEqualTo(Permit.NONE);
             }
             return assertThat(share.acquire()).isNotEqualTo(Permit.NONE);
@@ -185,7 +185,7 @@ class ContentionTest {
       pool.setJdbcUrl("jdbc:h2:mem:");
       pool.setMaximumPoolSize(1);
       pool.setConnectionTimeout(250);
-      try (var unused = pool.getConnection()) {
+      try (var _ = pool.getConnection()) {
         return catchThrowable(pool::getConnection);
       }
     }

@@ -173,7 +173,7 @@ final class ScriptedShell {
   private Result execute(Task task) {
     return switch (task) {
       case Task.Observe() -> new Result.Observed("", false, 0, false, TYPES);
-      case Task.Poll ignored -> new Result.Polled(List.of());
+      case Task.Poll _ -> new Result.Polled(List.of());
       case Task.Load() ->
           new Result.Loaded(
               List.of(Coverage.at(position, TYPES)),

@@ -72,7 +72,7 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
     reply(
         observer,
         caughtUp,
-        unused ->
+        _ ->
             MemberListResponse.newBuilder()
                 .setHeader(header())
                 .addAllMembers(members.current())
@@ -102,7 +102,7 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
     reply(
         observer,
         change(() -> membership.remove(id(request.getID()))),
-        unused ->
+        _ ->
             MemberRemoveResponse.newBuilder()
                 .setHeader(header())
                 .addAllMembers(members.current())
@@ -116,7 +116,7 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
         observer,
         change(() ->
             membership.update(id(request.getID()), members.addresses(request.getPeerURLsList()))),
-        unused ->
+        _ ->
             MemberUpdateResponse.newBuilder()
                 .setHeader(header())
                 .addAllMembers(members.current())
@@ -129,7 +129,7 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
     reply(
         observer,
         change(() -> membership.promote(id(request.getID()))),
-        unused ->
+        _ ->
             MemberPromoteResponse.newBuilder()
                 .setHeader(header())
                 .addAllMembers(members.current())
@@ -153,13 +153,13 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
     long timeoutMs = services.limits().requestTimeout().toMillis();
     Caller caller = Authorizer.caller();
     return ListReads.beforeChange(membership)
-        .thenCompose(unused -> services.authorizer().confirm(caller, Access::checkRoot))
-        .thenCompose(unused -> request.get().orTimeout(timeoutMs, TimeUnit.MILLISECONDS));
+        .thenCompose(_ -> services.authorizer().confirm(caller, Access::checkRoot))
+        .thenCompose(_ -> request.get().orTimeout(timeoutMs, TimeUnit.MILLISECONDS));
   }
 
   private <T, R> void reply(
       StreamObserver<R> observer, CompletableFuture<T> outcome, Function<T, R> response) {
-    var unused =
+    var _ =
         outcome
             .thenApply(response)
             .whenComplete((result, failure) -> {

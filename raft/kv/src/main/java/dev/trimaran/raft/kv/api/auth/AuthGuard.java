@@ -87,7 +87,7 @@ final class AuthGuard {
         MethodPermission.of(method.getMethodDescriptor().getFullMethodName());
     if (permission == null) {
       return method.withServerCallHandler(
-          (call, unused) -> reject(call, Statuses.asStatus(KvError.PERMISSION_DENIED)));
+          (call, _) -> reject(call, Statuses.asStatus(KvError.PERMISSION_DENIED)));
     }
     boolean isProbe = HEALTH_SERVICE.equals(method.getMethodDescriptor().getServiceName());
     return isProbe && permission == MethodPermission.NONE
@@ -183,7 +183,7 @@ final class AuthGuard {
     private Listener<Q> startAfterCatchUp(
         ServerCall<Q, R> call, Metadata headers, @Nullable KvError denied) {
       var listener = new DeferredListener<Q>();
-      var unused =
+      var _ =
           barrier
               .catchUp()
               .handleAsync(

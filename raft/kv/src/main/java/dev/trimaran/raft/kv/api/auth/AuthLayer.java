@@ -49,7 +49,7 @@ public final class AuthLayer {
     this.service = new AuthService(services, passwords, logins, quota);
     services
         .reader()
-        .onAuthChange(unused -> {
+        .onAuthChange(_ -> {
           services.authorizer().authChanged();
           initialRoot.authChanged();
         });

@@ -334,7 +334,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
         services
             .authorizer()
             .catchUp()
-            .thenApply(unused -> {
+            .thenApply(_ -> {
               AuthState state = services.reader().auth();
               services.authorizer().require(caller, check);
               return response.apply(state);
@@ -348,9 +348,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     Caller caller = Authorizer.caller();
     reply(
         observer,
-        change
-            .thenCompose(next -> propose(caller, next))
-            .thenApply(unused -> response.apply(header())));
+        change.thenCompose(next -> propose(caller, next)).thenApply(_ -> response.apply(header())));
   }
 
   private CompletableFuture<Void> propose(Caller caller, AuthChange change) {
@@ -387,7 +385,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
   }
 
   private static <R> void reply(StreamObserver<R> observer, CompletableFuture<R> outcome) {
-    var unused =
+    var _ =
         outcome.whenComplete((response, failure) -> {
           if (failure == null) {
             observer.onNext(response);

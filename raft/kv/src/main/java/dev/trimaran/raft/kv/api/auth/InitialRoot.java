@@ -100,7 +100,7 @@ final class InitialRoot {
         services
             .authorizer()
             .catchUp()
-            .thenCompose(unused -> done.isDone() ? done : create(plain))
+            .thenCompose(_ -> done.isDone() ? done : create(plain))
             .exceptionally(failure -> {
               obstacle = String.valueOf(Statuses.of(failure).getStatus().getDescription());
               return null;

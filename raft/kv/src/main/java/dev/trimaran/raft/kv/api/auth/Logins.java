@@ -47,10 +47,7 @@ final class Logins {
   /** Returns a future that completes with the token. */
   CompletableFuture<String> authenticate(
       String name, ByteString password, BooleanSupplier isCancelled) {
-    return services
-        .authorizer()
-        .catchUp()
-        .thenCompose(unused -> verify(name, password, isCancelled));
+    return services.authorizer().catchUp().thenCompose(_ -> verify(name, password, isCancelled));
   }
 
   private CompletableFuture<String> verify(
@@ -90,7 +87,7 @@ final class Logins {
       return services
           .node()
           .propose(KvCommand.auth(new AuthChange.InitTokenKey(Passwords.newTokenKey())))
-          .thenCompose(unused -> issue(verified, startOver));
+          .thenCompose(_ -> issue(verified, startOver));
     }
     return completedFuture(
         Token.issue(

@@ -147,7 +147,7 @@ public final class KvService extends KVGrpc.KVImplBase {
 
   /** Proposes a write, and runs {@code release} before the client can send its next request. */
   private void write(Caller caller, byte[] command, StreamObserver<?> observer, Runnable release) {
-    var unused =
+    var _ =
         services
             .proposals()
             .propose(caller, command)

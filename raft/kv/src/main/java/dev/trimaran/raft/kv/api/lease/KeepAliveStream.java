@@ -74,9 +74,9 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
         services
             .authorizer()
             .confirmIfEnabled(caller, access -> access.checkLeaseWrite(request.getID()))
-            .thenCompose(unused -> leases.renew(request.getID()));
+            .thenCompose(_ -> leases.renew(request.getID()));
     last =
-        last.thenCompose(unused -> renewal)
+        last.thenCompose(_ -> renewal)
             .thenAccept(ttl ->
                 send(
                     LeaseKeepAliveResponse.newBuilder()

@@ -219,7 +219,7 @@ public final class LeaderLeases implements LeaseTable.Listener {
     }
     CompletableFuture<?> confirmed =
         kind == RENEW && state.getTTL() >= 0
-            ? clearCheckpoint(request.getID()).thenCompose(unused -> confirmLeadership())
+            ? clearCheckpoint(request.getID()).thenCompose(_ -> confirmLeadership())
             : confirmLeadership();
     return confirmed.handle((index, failure) -> {
       // A deposed leader obtains its read index from its successor, so success is not enough.

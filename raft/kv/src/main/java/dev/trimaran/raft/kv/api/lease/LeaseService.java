@@ -174,11 +174,11 @@ public final class LeaseService extends LeaseGrpc.LeaseImplBase {
   public void leaseLeases(
       LeaseLeasesRequest request, StreamObserver<LeaseLeasesResponse> observer) {
     Caller caller = Authorizer.caller();
-    var unused =
+    var _ =
         services
             .authorizer()
             .confirmIfEnabled(caller, Access::checkUser)
-            .thenApply(ignored -> list(services.reader().access(caller)))
+            .thenApply(_ -> list(services.reader().access(caller)))
             .whenComplete((response, failure) -> {
               if (failure == null) {
                 Replies.complete(observer, response);

@@ -174,7 +174,7 @@ public final class BlockingCall<R extends Message> {
    * The cleanup runs as {@code root}, because the caller may have lost its permissions.
    */
   void onAbort(Runnable cleanUp) {
-    var unused =
+    var _ =
         aborted.thenRun(
             () -> Thread.startVirtualThread(Authorizer.as(Authorizer.ROOT).wrap(cleanUp)));
   }
@@ -224,7 +224,7 @@ public final class BlockingCall<R extends Message> {
       reserve(extraBytes);
     }
     var first = new CompletableFuture<Long>();
-    var unused = first.thenRun(this::wakeUp);
+    var _ = first.thenRun(this::wakeUp);
     var sink = new FirstEvent(first);
     List<Watcher> registered = watches.stream().map(spec -> hub.register(spec, sink)).toList();
     try {

@@ -106,7 +106,7 @@ public final class EtcdMembers {
     }
     Executor delayed = CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS);
     return FoundingDefaults.recordIfNew(node, reader)
-        .thenCompose(unused -> node.propose(KvCommand.publishMember(self)))
+        .thenCompose(_ -> node.propose(KvCommand.publishMember(self)))
         .handle((result, failure) -> {
           if (failure == null || node.stopped().isDone()) {
             return CompletableFuture.<Void>completedFuture(null);

@@ -33,7 +33,7 @@ public final class FoundingDefaults {
     }
     // A node that has not caught up cannot tell a new store from an old one.
     return node.readIndex()
-        .thenCompose(unused ->
+        .thenCompose(_ ->
             reader.members().isEmpty()
                 ? node.propose(KvCommand.publishMember(RECORD)).thenAccept(result -> {})
                 : nothing);

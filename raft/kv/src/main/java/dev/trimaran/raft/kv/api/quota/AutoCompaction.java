@@ -62,8 +62,8 @@ public final class AutoCompaction {
     this.retention =
         switch (policy) {
           case HistoryRetention.Bounded(var period) -> period;
-          case HistoryRetention.WithinQuota ignored -> new HistoryRetention.All();
-          case HistoryRetention.ClusterDefault ignored -> new HistoryRetention.All();
+          case HistoryRetention.WithinQuota _ -> new HistoryRetention.All();
+          case HistoryRetention.ClusterDefault _ -> new HistoryRetention.All();
           default -> policy;
         };
     this.isBounded = !retention.equals(policy);

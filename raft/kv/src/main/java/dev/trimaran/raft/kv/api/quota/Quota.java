@@ -207,7 +207,7 @@ public final class Quota {
         recovery != Recovery.RAISED_QUOTA && forLackOfSpace(recovery).findAny().isPresent();
     if (clearable(recovery).isPresent() && alarmPending.compareAndSet(false, true)) {
       // A node that lags could otherwise clear a later alarm of the same member.
-      var unused =
+      var _ =
           services
               .node()
               .readIndex()

@@ -119,7 +119,7 @@ class SnapshotDownloadsTest {
 
     @Override
     public void setOnCancelHandler(Runnable handler) {
-      var unused = canceled.thenRun(handler);
+      var _ = canceled.thenRun(handler);
     }
 
     @Override

@@ -94,7 +94,7 @@ class RangeStreamTest {
     RangeResponse before = range(ALL);
     Iterator<RangeStreamResponse> stream = kv.rangeStream(ALL);
     RangeResponse first = stream.next().getRangeResponse();
-    var unused = kv.compact(CompactionRequest.newBuilder().setRevision(putAll("b")).build());
+    var _ = kv.compact(CompactionRequest.newBuilder().setRevision(putAll("b")).build());
     assertThat(merge(List.of(first, merge(chunks(stream)))).equals(before)).isTrue();
     ApiFixture.assertRefused(
         Status.Code.OUT_OF_RANGE,

@@ -72,7 +72,7 @@ final class ListFile {
       return;
     }
     writing = true;
-    var unused =
+    var _ =
         write(list.encode())
             .whenComplete((result, failure) -> {
               writing = false;
@@ -105,11 +105,11 @@ final class ListFile {
       return CompletableFuture.failedFuture(e);
     }
     return run(done -> file.truncate(0, done))
-        .thenCompose(unused -> run(done -> file.write(0, bytes, done)))
-        .thenCompose(unused -> run(file::sync))
+        .thenCompose(_ -> run(done -> file.write(0, bytes, done)))
+        .thenCompose(_ -> run(file::sync))
         .whenComplete((result, failure) -> file.close())
-        .thenCompose(unused -> run(done -> disk.rename(TEMPORARY_PATH, PATH, IoQueue.BULK, done)))
-        .thenCompose(unused -> run(done -> disk.syncDirectory(DIRECTORY, IoQueue.BULK, done)));
+        .thenCompose(_ -> run(done -> disk.rename(TEMPORARY_PATH, PATH, IoQueue.BULK, done)))
+        .thenCompose(_ -> run(done -> disk.syncDirectory(DIRECTORY, IoQueue.BULK, done)));
   }
 
   private CompletableFuture<Void> run(Consumer<Completion> operation) {

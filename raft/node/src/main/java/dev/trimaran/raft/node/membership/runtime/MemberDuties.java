@@ -115,7 +115,7 @@ final class MemberDuties {
   private void start(Kind kind, long group, Supplier<CompletableFuture<?>> attempt) {
     var duty = new Duty(kind, group);
     if (running.add(duty)) {
-      var unused =
+      var _ =
           attempt
               .get()
               .whenComplete((result, failure) -> {
@@ -173,7 +173,7 @@ final class MemberDuties {
       if (member.state() != State.LEAVING) {
         demotedAtNanos.remove(member.id());
       } else if (mayDecide) {
-        long since = now - demotedAtNanos.computeIfAbsent(member.id(), unused -> now);
+        long since = now - demotedAtNanos.computeIfAbsent(member.id(), _ -> now);
         if (since >= Durations.nanos(settings.electionTimeout()) && local.gate(member).isEmpty()) {
           ids.add(member.id());
         }
@@ -220,7 +220,7 @@ final class MemberDuties {
       Configuration next = Reconciler.next(list, seen);
       CompletableFuture<Void> committed = loop.resume(group.changeMembers(seen, next));
       return next.equals(Reconciler.target(list))
-          ? committed.thenCompose(unused -> settle(id, group, seen.term(), list.version()))
+          ? committed.thenCompose(_ -> settle(id, group, seen.term(), list.version()))
           : committed;
     });
   }
@@ -233,7 +233,7 @@ final class MemberDuties {
   private CompletableFuture<Void> settle(
       long id, LocalGroups.Group group, long term, long version) {
     return loop.resume(group.readIndex())
-        .thenCompose(unused ->
+        .thenCompose(_ ->
             group.view().term() == term
                 ? replicated.change(list -> ListChanges.settle(list, id, version)).thenRun(() -> {})
                 : completedFuture(null));

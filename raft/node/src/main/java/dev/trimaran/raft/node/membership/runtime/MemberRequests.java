@@ -123,7 +123,7 @@ final class MemberRequests {
                     && Futures.cause(failure) instanceof MembershipException rejected
                     && rejected.reason() == Reason.UPGRADE_PENDING
                 ? loop.delay(settings.checkInterval())
-                    .thenCompose(unused -> change(transition, waitsLeft - 1))
+                    .thenCompose(_ -> change(transition, waitsLeft - 1))
                 : CompletableFuture.failedFuture(failure));
   }
 

@@ -110,7 +110,7 @@ public final class MemberRuntime {
   /** Answers a member's probe. */
   public CompletableFuture<byte[]> answer(byte[] probe) {
     return CompletableFuture.completedFuture(probe)
-        .thenComposeAsync(unused -> local.answer(list, probe), loop);
+        .thenComposeAsync(_ -> local.answer(list, probe), loop);
   }
 
   public MemberList list() {
@@ -118,7 +118,7 @@ public final class MemberRuntime {
   }
 
   public CompletableFuture<MemberList> read() {
-    return submit(unused -> replicated.read());
+    return submit(_ -> replicated.read());
   }
 
   public void onChange(Consumer<MemberList> listener) {
@@ -133,11 +133,11 @@ public final class MemberRuntime {
   }
 
   public CompletableFuture<List<MemberStatus>> status() {
-    return submit(unused -> requests.status(list));
+    return submit(_ -> requests.status(list));
   }
 
   public CompletableFuture<Map<NodeId, Long>> clocks() {
-    return submit(unused -> local.clocks(list));
+    return submit(_ -> local.clocks(list));
   }
 
   public CompletableFuture<Void> checkReleases(Set<NodeId> running) {
@@ -145,7 +145,7 @@ public final class MemberRuntime {
   }
 
   public CompletableFuture<ClusterMember> add(NewMember member, @Nullable NodeId replaces) {
-    return submit(unused -> requests.add(member, replaces));
+    return submit(_ -> requests.add(member, replaces));
   }
 
   public CompletableFuture<MemberList> promote(NodeId id) {
@@ -156,14 +156,14 @@ public final class MemberRuntime {
     return submit(request -> {
       if (ids.contains(settings.self())) {
         // Peers may disconnect this node before it has applied the last report of a group.
-        var unused = removed.isDone() ? removed : removed.thenRun(() -> request.complete(list));
+        var _ = removed.isDone() ? removed : removed.thenRun(() -> request.complete(list));
       }
       return requests.remove(ids).thenCompose(next -> followed(next, request));
     });
   }
 
   public CompletableFuture<MemberList> update(NodeId id, List<String> addresses) {
-    return submit(unused -> requests.update(id, addresses));
+    return submit(_ -> requests.update(id, addresses));
   }
 
   public void setAttribute(String name, String value) {
@@ -187,11 +187,11 @@ public final class MemberRuntime {
       Function<CompletableFuture<T>, CompletableFuture<T>> action) {
     CompletableFuture<T> request = new CompletableFuture<>();
     pending.add(request);
-    var unused = request.whenComplete((result, failure) -> pending.remove(request));
+    var _ = request.whenComplete((result, failure) -> pending.remove(request));
     if (stopped.isDone()) {
       request.completeExceptionally(interrupted("has stopped"));
     }
-    var unusedAction =
+    var _ =
         CompletableFuture.completedFuture(request)
             .thenComposeAsync(action, loop)
             .whenComplete((result, failure) -> {
@@ -219,7 +219,7 @@ public final class MemberRuntime {
       Predicate<MemberList> condition, CompletableFuture<?> request) {
     CompletableFuture<MemberList> satisfied = new CompletableFuture<>();
     waits.put(satisfied, condition);
-    var unused = request.whenCompleteAsync((result, failure) -> waits.remove(satisfied), loop);
+    var _ = request.whenCompleteAsync((result, failure) -> waits.remove(satisfied), loop);
     loop.execute(this::completeWaits);
     return satisfied;
   }

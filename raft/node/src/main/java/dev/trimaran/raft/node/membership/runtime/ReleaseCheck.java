@@ -68,8 +68,7 @@ public final class ReleaseCheck {
     for (ClusterMember member : list.get().active()) {
       if (!supported.contains(member.id())
           && (mayStart.isDone() || running.contains(member.id()))) {
-        var unused =
-            local.reportsClock(member.id()).thenAccept(hasTime -> answered(member, hasTime));
+        var _ = local.reportsClock(member.id()).thenAccept(hasTime -> answered(member, hasTime));
       }
     }
     loop.schedule(mayStart.isDone() ? INTERVAL : START_INTERVAL, () -> probeMembers(running));

@@ -41,13 +41,13 @@ final class ReplicatedList {
    */
   CompletableFuture<MemberList> read() {
     return loop.resume(groups.readList())
-        .thenCompose(unused -> {
+        .thenCompose(_ -> {
           MemberList list = state.list();
           if (list != null && list.version() >= atStart.version()) {
             return completedFuture(list);
           }
           byte[] command = ListState.command(list, ListChanges.impose(list, atStart));
-          return loop.resume(groups.proposeToList(command)).thenCompose(ignored -> read());
+          return loop.resume(groups.proposeToList(command)).thenCompose(_ -> read());
         });
   }
 

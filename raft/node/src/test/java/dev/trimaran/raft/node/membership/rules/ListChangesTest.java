@@ -205,8 +205,7 @@ class ListChangesTest {
   void progressComparesAJoiningMemberWithTheCommitIndex() {
     MemberList list = reported(ListChanges.add(LIST, N4, FOURTH, null), N4);
     var progress = new Progress(list, Map.of(N1, report(1000, 1000), N4, report(619, 700)), NAMES);
-    assertThat(progress.statuses(unused -> "").getLast().waitsFor())
-        .isEqualTo("events: 61 % copied");
+    assertThat(progress.statuses(_ -> "").getLast().waitsFor()).isEqualTo("events: 61 % copied");
   }
 
   @Test

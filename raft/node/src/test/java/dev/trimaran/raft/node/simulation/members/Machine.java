@@ -186,7 +186,7 @@ public final class Machine {
     List<CompletableFuture<Boolean>> checks = new ArrayList<>();
     for (long group : ChangingCluster.GROUPS) {
       RaftNode node = node(group);
-      checks.add(node.readIndex().thenCompose(unused -> scrub(node)));
+      checks.add(node.readIndex().thenCompose(_ -> scrub(node)));
     }
     CompletableFuture.allOf(checks.toArray(CompletableFuture[]::new))
         .whenComplete((result, failure) -> {

@@ -127,7 +127,7 @@ final class Operator {
     faults.describe("request that node " + node + " be " + event);
     boolean duringChange = !cluster.list().isSettled();
     boolean duringRejoin = victim != null && !victim.isSound();
-    result.whenComplete((unused, failure) -> {
+    result.whenComplete((_, failure) -> {
       Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
       if (cause == null) {
         cluster.saw(event);

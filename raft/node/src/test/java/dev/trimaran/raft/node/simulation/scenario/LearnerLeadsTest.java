@@ -37,7 +37,7 @@ class LearnerLeadsTest {
 
     story.isolate(first); // No other node gets the promotion.
     var promoted = Configuration.of(Set.of(story.id(1), story.id(2), story.id(3), learner.id()));
-    var unused = first.node().changeMembers(first.view(), promoted);
+    var _ = first.node().changeMembers(first.view(), promoted);
 
     Member second = electWithoutReplicating(story, first, learner);
     story.cluster.await(

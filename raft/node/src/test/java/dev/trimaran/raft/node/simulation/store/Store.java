@@ -95,7 +95,7 @@ public final class Store implements StateMachine {
   private boolean change(Command command) {
     Cell cell = cells.get(command.key());
     return switch (command) {
-      case Command.Get ignored -> throw new AssertionError("a get is not proposed");
+      case Command.Get _ -> throw new AssertionError("a get is not proposed");
       case Command.Put put -> put(put.key(), put.value(), cell);
       case Command.CompareAndSet cas ->
           cell != null && cell.value.equals(cas.expected()) && put(cas.key(), cas.value(), cell);

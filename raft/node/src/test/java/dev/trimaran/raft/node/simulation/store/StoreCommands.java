@@ -22,7 +22,7 @@ public final class StoreCommands {
     try (DataOutputStream out = new DataOutputStream(bytes)) {
       out.writeLong(number);
       switch (command) {
-        case Command.Get ignored -> throw new IllegalArgumentException("a get is not proposed");
+        case Command.Get _ -> throw new IllegalArgumentException("a get is not proposed");
         case Command.Put put -> {
           out.writeByte('p');
           out.writeUTF(put.key());
