@@ -220,7 +220,7 @@ abstract sealed class RingChange extends ConsoleCommand {
       name = "replication-factor",
       description = {
         "Changes the number of nodes that store each key.",
-        "The cluster keeps serving. Waits until every node runs release 0.7.0 or later, prints the"
+        "The cluster keeps serving. Waits until every node has reported its settings, prints the"
             + " plan, and waits until the replicas have been added or dropped. The factor must"
             + " not exceed the number of nodes or be below any node's --cache-min-copies, and"
             + " the new replicas must fit into memory."
