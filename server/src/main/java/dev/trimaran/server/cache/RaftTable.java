@@ -2,9 +2,9 @@ package dev.trimaran.server.cache;
 
 import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.cache.cluster.failover.Departures;
+import dev.trimaran.cache.cluster.table.ClusterRules;
 import dev.trimaran.cache.cluster.table.NodeEntry;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
-import dev.trimaran.cache.cluster.table.RingRules;
 import dev.trimaran.cache.cluster.table.TableCodec;
 import dev.trimaran.cache.cluster.table.TableCommand;
 import dev.trimaran.cache.node.cluster.TableGroup;
@@ -45,7 +45,7 @@ final class RaftTable implements TableGroup, AutoCloseable {
    *
    * @throws IOException under the same conditions as {@link RaftNode#start}
    */
-  RaftTable(RaftHost host, RingRules rules) throws IOException {
+  RaftTable(RaftHost host, ClusterRules rules) throws IOException {
 
     members = host.members();
     raft =

@@ -2,9 +2,9 @@ package dev.trimaran.server.config;
 
 import dev.trimaran.base.hosting.Hosting;
 import dev.trimaran.cache.cluster.NodeSettings;
+import dev.trimaran.cache.cluster.table.ClusterRules;
 import dev.trimaran.cache.cluster.table.ClusterShape;
 import dev.trimaran.cache.cluster.table.NodeFacts;
-import dev.trimaran.cache.cluster.table.RingRules;
 import dev.trimaran.cache.core.model.Slots;
 import dev.trimaran.cache.core.protocol.session.Consistency;
 import dev.trimaran.operations.format.CacheShape;
@@ -129,13 +129,13 @@ final class RingConfigReader {
     return Consistency.Level.valueOf(parser.oneOf(setting, allowed).toUpperCase(Locale.ROOT));
   }
 
-  private RingRules rules() {
+  private ClusterRules rules() {
     int min = (int) parser.number(Setting.CACHE_MIN_COPIES, 1, ClusterShape.MAX_COPIES);
     Duration timeout = parser.duration(Setting.CACHE_FAILURE_TIMEOUT);
     if (timeout.compareTo(MIN_TIMEOUT) < 0 || timeout.compareTo(MAX_TIMEOUT) > 0) {
       throw settings.invalid(Setting.CACHE_FAILURE_TIMEOUT, "it must be between 200ms and 1m");
     }
-    return new RingRules(
+    return new ClusterRules(
         min,
         timeout.toMillis(),
         bytes(Setting.CACHE_MOVE_RATE),
@@ -147,7 +147,7 @@ final class RingConfigReader {
   private long backlogBytes() {
     long heap = Hosting.heapBytes();
     if (settings.text(Setting.CACHE_BACKLOG).equalsIgnoreCase("auto")) {
-      return Math.min(RingRules.DEFAULT.backlogBytes(), heap / DEFAULT_HEAP_DIVISOR);
+      return Math.min(ClusterRules.DEFAULT.backlogBytes(), heap / DEFAULT_HEAP_DIVISOR);
     }
     long bytes = bytes(Setting.CACHE_BACKLOG);
     if (bytes > heap / MIN_HEAP_DIVISOR) {

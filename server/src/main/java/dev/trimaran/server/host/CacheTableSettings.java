@@ -1,6 +1,6 @@
 package dev.trimaran.server.host;
 
-import dev.trimaran.cache.cluster.table.RingRules;
+import dev.trimaran.cache.cluster.table.ClusterRules;
 import dev.trimaran.raft.node.model.SnapshotPolicy;
 import dev.trimaran.raft.node.wal.WalConfig;
 import java.time.Duration;
@@ -26,12 +26,12 @@ final class CacheTableSettings {
    * Returns the heartbeat interval of this group, which is 50 ms by default. A longer failure
    * timeout suggests a slow network, so the interval grows in proportion to that timeout.
    */
-  static Duration heartbeat(RingRules rules) {
-    long timeoutMs = Math.max(rules.timeoutMs(), RingRules.DEFAULT.timeoutMs());
+  static Duration heartbeat(ClusterRules rules) {
+    long timeoutMs = Math.max(rules.timeoutMs(), ClusterRules.DEFAULT.timeoutMs());
     return Duration.ofMillis(timeoutMs / HEARTBEATS_IN_FAILURE_TIMEOUT);
   }
 
-  static Duration electionTimeout(RingRules rules) {
+  static Duration electionTimeout(ClusterRules rules) {
     return heartbeat(rules).multipliedBy(HEARTBEATS_PER_ELECTION_TIMEOUT);
   }
 }

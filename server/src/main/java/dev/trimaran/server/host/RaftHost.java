@@ -7,7 +7,7 @@ import dev.trimaran.base.memory.Policy.Part;
 import dev.trimaran.base.port.LinkFaults;
 import dev.trimaran.base.port.Network;
 import dev.trimaran.base.port.World;
-import dev.trimaran.cache.cluster.table.RingRules;
+import dev.trimaran.cache.cluster.table.ClusterRules;
 import dev.trimaran.io.RealWorld;
 import dev.trimaran.io.RealWorldConfig;
 import dev.trimaran.raft.core.engine.RaftCore;
@@ -450,7 +450,7 @@ public final class RaftHost implements AutoCloseable {
   }
 
   /** Returns the configuration of the cache's table (group 4), which has its own timeouts. */
-  public RaftNodeConfig cacheTableConfig(RingRules rules) {
+  public RaftNodeConfig cacheTableConfig(ClusterRules rules) {
     return nodeConfig(
             HostedGroups.CACHE_TABLE,
             CacheTableSettings.heartbeat(rules),

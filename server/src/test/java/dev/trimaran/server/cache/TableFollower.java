@@ -1,7 +1,7 @@
 package dev.trimaran.server.cache;
 
+import dev.trimaran.cache.cluster.table.ClusterRules;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
-import dev.trimaran.cache.cluster.table.RingRules;
 import dev.trimaran.cache.node.cluster.TableGroup;
 import dev.trimaran.server.host.RaftHost;
 import java.io.IOException;
@@ -15,7 +15,7 @@ public final class TableFollower {
   /** Starts only the Raft group of the cache's ownership table. The host closes the group. */
   public static void followTable(RaftHost host, Consumer<OwnershipTable> tables)
       throws IOException {
-    new RaftTable(host, RingRules.DEFAULT)
+    new RaftTable(host, ClusterRules.DEFAULT)
         .listen(
             new TableGroup.Listener() {
               @Override

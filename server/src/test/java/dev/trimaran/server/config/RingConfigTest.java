@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.cache.cluster.NodeSettings;
+import dev.trimaran.cache.cluster.table.ClusterRules;
 import dev.trimaran.cache.cluster.table.ClusterShape;
 import dev.trimaran.cache.cluster.table.NodeFacts;
-import dev.trimaran.cache.cluster.table.RingRules;
 import dev.trimaran.cache.core.model.Slots;
 import dev.trimaran.cache.core.protocol.session.Consistency;
 import java.io.IOException;
@@ -115,7 +115,7 @@ class RingConfigTest {
     ServerConfig.Ring ring = ring("--roles cache --config " + file);
     assertThat(ring.node().shape()).isEqualTo(new ClusterShape(new Slots(256), 3, 1));
     assertThat(ring.node().rules())
-        .isEqualTo(new RingRules(2, 2000, 1 << 20, 2 << 20, 300_000, Set.of()));
+        .isEqualTo(new ClusterRules(2, 2000, 1 << 20, 2 << 20, 300_000, Set.of()));
     assertThat(ring.node().defaultConsistency())
         .isEqualTo(new Consistency(Consistency.Level.ALL, Consistency.Level.QUORUM));
     assertThat(ring.node().discardsData()).isTrue();

@@ -1,8 +1,8 @@
 package dev.trimaran.cache.cluster;
 
+import dev.trimaran.cache.cluster.table.ClusterRules;
 import dev.trimaran.cache.cluster.table.ClusterShape;
 import dev.trimaran.cache.cluster.table.NodeFacts;
-import dev.trimaran.cache.cluster.table.RingRules;
 import dev.trimaran.cache.core.protocol.session.Consistency;
 import java.util.List;
 
@@ -21,7 +21,7 @@ public record NodeSettings(
     NodeFacts facts,
     ClusterShape shape,
     List<String> seeds,
-    RingRules rules,
+    ClusterRules rules,
     Consistency defaultConsistency,
     boolean discardsData,
     boolean allowsPartialRestore,
@@ -32,7 +32,7 @@ public record NodeSettings(
       NodeFacts facts,
       ClusterShape shape,
       List<String> seeds,
-      RingRules rules,
+      ClusterRules rules,
       Consistency defaultConsistency,
       boolean discardsData) {
     this(facts, shape, seeds, rules, defaultConsistency, discardsData, false, false);

@@ -9,10 +9,10 @@ import dev.trimaran.cache.cluster.model.Message;
 import dev.trimaran.cache.cluster.model.MessageCodec;
 import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.model.WireReader;
+import dev.trimaran.cache.cluster.table.ClusterRules;
 import dev.trimaran.cache.cluster.table.Member;
 import dev.trimaran.cache.cluster.table.NodeEntry;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
-import dev.trimaran.cache.cluster.table.RingRules;
 import dev.trimaran.cache.cluster.table.Row;
 import java.util.ArrayDeque;
 import java.util.BitSet;
@@ -51,7 +51,7 @@ public final class Peers {
 
   private final Bus bus;
   private final String address;
-  private final RingRules rules;
+  private final ClusterRules rules;
   private final Wire frame = new Wire();
   private final Map<Integer, Peer> byRun = new LinkedHashMap<>();
   private final ArrayDeque<byte[]> toSelf = new ArrayDeque<>();
@@ -87,7 +87,7 @@ public final class Peers {
   /**
    * @param address the address of this node's bus
    */
-  public Peers(Bus bus, String address, RingRules rules) {
+  public Peers(Bus bus, String address, ClusterRules rules) {
     this.bus = bus;
     this.address = address;
     this.rules = rules;
@@ -156,7 +156,7 @@ public final class Peers {
     return pausedUntilMs;
   }
 
-  public RingRules rules() {
+  public ClusterRules rules() {
     return rules;
   }
 

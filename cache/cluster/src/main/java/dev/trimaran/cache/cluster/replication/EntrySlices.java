@@ -4,7 +4,7 @@ import dev.trimaran.cache.cluster.link.Link;
 import dev.trimaran.cache.cluster.model.RecordKind;
 import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.table.ClusterBug;
-import dev.trimaran.cache.cluster.table.RingRules;
+import dev.trimaran.cache.cluster.table.ClusterRules;
 import dev.trimaran.cache.core.commands.dump.EntryRequests;
 import dev.trimaran.cache.core.commands.dump.ValueSlices;
 import dev.trimaran.cache.core.model.Arguments;
@@ -26,9 +26,9 @@ final class EntrySlices {
   private final EntryRequests requests = new EntryRequests();
   private final Link link;
   private final int shard;
-  private final RingRules rules;
+  private final ClusterRules rules;
 
-  EntrySlices(Link link, int shard, RingRules rules) {
+  EntrySlices(Link link, int shard, ClusterRules rules) {
     this.link = link;
     this.shard = shard;
     this.rules = rules;

@@ -9,7 +9,7 @@ import dev.trimaran.cache.cluster.model.StreamMessage;
 import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.model.WireReader;
 import dev.trimaran.cache.cluster.table.ClusterBug;
-import dev.trimaran.cache.cluster.table.RingRules;
+import dev.trimaran.cache.cluster.table.ClusterRules;
 import dev.trimaran.cache.core.commands.dump.EntryRequests;
 import dev.trimaran.cache.core.commands.dump.ValueSlices;
 import dev.trimaran.cache.core.commands.spec.CommandSpec;
@@ -75,7 +75,7 @@ final class Resync {
 
   private final ShardStore store;
   private final RoutedEngine engine;
-  private final RingRules rules;
+  private final ClusterRules rules;
   private final Link link;
   private final EntrySlices out;
   private final int shard;
@@ -109,7 +109,7 @@ final class Resync {
       Peer peer,
       Replica source,
       long[] replicaChecksums,
-      RingRules rules) {
+      ClusterRules rules) {
     this.replicaChecksums = replicaChecksums;
     this.rules = rules;
     store = replicaStore.store;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.model.WireReader;
+import dev.trimaran.cache.cluster.table.ClusterRules;
 import dev.trimaran.cache.cluster.table.ClusterShape;
 import dev.trimaran.cache.cluster.table.Member;
 import dev.trimaran.cache.cluster.table.NodeFacts;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
-import dev.trimaran.cache.cluster.table.RingRules;
 import dev.trimaran.cache.cluster.table.TableCommand;
 import dev.trimaran.cache.core.model.Slots;
 import dev.trimaran.testsupport.Seeds;
@@ -41,7 +41,7 @@ class LinkTest implements Link.Listener {
         new Peers(
             (address, channel, bytes) -> inFlight.add(new Frame(self.node(), bytes)),
             self.node(),
-            RingRules.DEFAULT);
+            ClusterRules.DEFAULT);
     peers.listen(this, this, (from, message) -> {});
     peers.table(table, self);
     return peers;

@@ -2,7 +2,7 @@ package dev.trimaran.cache.node.bus;
 
 import dev.trimaran.base.port.LinkFaults;
 import dev.trimaran.cache.cluster.model.Bus;
-import dev.trimaran.cache.cluster.table.RingRules;
+import dev.trimaran.cache.cluster.table.ClusterRules;
 import dev.trimaran.cache.node.listener.Transport;
 import io.netty.channel.EventLoop;
 import java.util.List;
@@ -19,10 +19,10 @@ public final class StallNotice implements TcpBus.Receiver {
 
   private final EventLoop loop;
   private final TcpBus bus;
-  private final RingRules rules;
+  private final ClusterRules rules;
   private volatile Beat last = new Beat(0, new byte[0], List.of());
 
-  public StallNotice(TcpBus.Identity identity, RingRules rules, LinkFaults faults) {
+  public StallNotice(TcpBus.Identity identity, ClusterRules rules, LinkFaults faults) {
     this.rules = rules;
     loop = Transport.NIO.loop("cache-stalls", true);
     bus = new TcpBus(loop, Transport.NIO, identity, this).with(faults);

@@ -3,7 +3,7 @@ package dev.trimaran.cache.node.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.cache.cluster.table.ClusterBug;
-import dev.trimaran.cache.cluster.table.RingRules;
+import dev.trimaran.cache.cluster.table.ClusterRules;
 import dev.trimaran.simulation.SeedRunner;
 import dev.trimaran.simulation.Simulation;
 import dev.trimaran.testsupport.Seeds;
@@ -79,7 +79,7 @@ final class ClusterSimulationTest {
         1,
         2,
         simulation -> {
-          var shape = new SimulatedCluster.Shape(16, 1, true, 0, RingRules.DEFAULT);
+          var shape = new SimulatedCluster.Shape(16, 1, true, 0, ClusterRules.DEFAULT);
           SimulatedCluster cluster = new SimulatedCluster(simulation, shape, 4);
           simulation.run(Duration.ofSeconds(2));
           cluster.settle();
@@ -116,7 +116,7 @@ final class ClusterSimulationTest {
       SimulatedCluster cluster =
           new SimulatedCluster(
               new Simulation(seed),
-              new SimulatedCluster.Shape(16, 2, true, 0, RingRules.DEFAULT),
+              new SimulatedCluster.Shape(16, 2, true, 0, ClusterRules.DEFAULT),
               3);
       Workload workload = SeededRun.underFaults(cluster, SeededRun.Kind.FAULTS, "ONE");
       acknowledged += workload.acknowledged();

@@ -2,7 +2,7 @@ package dev.trimaran.cache.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.cache.cluster.table.RingRules;
+import dev.trimaran.cache.cluster.table.ClusterRules;
 import dev.trimaran.simulation.DiskFaults;
 import java.util.List;
 import java.util.Set;
@@ -18,7 +18,7 @@ final class DamagedReplicaTest {
   private static final List<String> NODES = List.of("n1", "n2", "n3");
 
   private final Scenario scenario =
-      new Scenario(new SimulatedCluster.Shape(1, 2, true, 0, RingRules.DEFAULT));
+      new Scenario(new SimulatedCluster.Shape(1, 2, true, 0, ClusterRules.DEFAULT));
   private final SimulatedCluster cluster = scenario.cluster;
   private final String primary = scenario.primary("k");
   private final String replica = scenario.copy("k");

@@ -3,7 +3,7 @@ package dev.trimaran.cache.node.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.cache.cluster.failover.Departures;
-import dev.trimaran.cache.cluster.table.RingRules;
+import dev.trimaran.cache.cluster.table.ClusterRules;
 import dev.trimaran.cache.cluster.table.TableCodec;
 import dev.trimaran.cache.cluster.table.TableCommand;
 import java.util.HashSet;
@@ -21,7 +21,7 @@ final class DeparturesTest {
   private SimulatedCluster cluster;
 
   private String startWithOneKey(int replicas) {
-    scenario = new Scenario(new SimulatedCluster.Shape(1, replicas, true, 0, RingRules.DEFAULT));
+    scenario = new Scenario(new SimulatedCluster.Shape(1, replicas, true, 0, ClusterRules.DEFAULT));
     cluster = scenario.cluster;
     assertThat(scenario.ask(scenario.at("n1"), "ACL SETUSER app on >secret", "SET k v"))
         .isEqualTo("OK");

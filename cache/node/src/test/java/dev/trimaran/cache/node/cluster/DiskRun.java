@@ -1,7 +1,7 @@
 package dev.trimaran.cache.node.cluster;
 
 import dev.trimaran.base.port.Randomness;
-import dev.trimaran.cache.cluster.table.RingRules;
+import dev.trimaran.cache.cluster.table.ClusterRules;
 import dev.trimaran.cache.node.model.CacheConfig.Durability;
 import dev.trimaran.cache.node.model.SavePoint;
 import dev.trimaran.cache.node.model.SyncPolicy;
@@ -74,7 +74,7 @@ final class DiskRun {
         };
     int minCopies = random.nextInt(4) == 0 ? 2 : 1;
     long backlogBytes = random.nextInt(2) == 0 ? 1024 : 1 << 20;
-    RingRules rules = new RingRules(minCopies, 1000, 1 << 20, backlogBytes, Set.of());
+    ClusterRules rules = new ClusterRules(minCopies, 1000, 1 << 20, backlogBytes, Set.of());
     int copies = random.nextInt(4) == 0 ? 3 : 2;
     return new SimulatedCluster.Shape(random.nextInt(2) == 0 ? 1 : 4, copies, false, 0, rules)
         .with(durability)

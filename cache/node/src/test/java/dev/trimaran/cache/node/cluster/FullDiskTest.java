@@ -2,8 +2,8 @@ package dev.trimaran.cache.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.cache.cluster.table.ClusterRules;
 import dev.trimaran.cache.cluster.table.Member;
-import dev.trimaran.cache.cluster.table.RingRules;
 import dev.trimaran.cache.node.model.CacheConfig.Durability;
 import dev.trimaran.cache.node.model.SavePoint;
 import dev.trimaran.cache.node.model.SyncPolicy;
@@ -21,7 +21,7 @@ final class FullDiskTest {
   private static final long ALMOST_FULL = 30 << 20;
 
   private static Scenario logging(int copies, int minCopies) {
-    RingRules rules = new RingRules(minCopies, 1000, 1 << 20, 1 << 20, Set.of());
+    ClusterRules rules = new ClusterRules(minCopies, 1000, 1 << 20, 1 << 20, Set.of());
     Scenario story = new Scenario(new SimulatedCluster.Shape(1, copies, true, 0, rules));
     assertThat(story.ask(story.at("n1"), "SET k old")).isEqualTo("OK");
     return story;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.cache.cluster.table.ClusterBug;
-import dev.trimaran.cache.cluster.table.RingRules;
+import dev.trimaran.cache.cluster.table.ClusterRules;
 import dev.trimaran.simulation.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -76,7 +76,7 @@ final class HashSeedTest {
 
   private static SimulatedCluster filled(
       long seed, String secret, int shards, Set<ClusterBug> bugs) {
-    var rules = new RingRules(1, 1000, 64L << 20, /* backlogBytes= */ 512, bugs);
+    var rules = new ClusterRules(1, 1000, 64L << 20, /* backlogBytes= */ 512, bugs);
     var shape = new SimulatedCluster.Shape(shards, 3, true, 0, rules);
     var cluster = new SimulatedCluster(new Simulation(seed), shape, 0);
     NODES.forEach(name -> cluster.secrets.put(name, secret));

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.cache.cluster.table.ClusterBug;
-import dev.trimaran.cache.cluster.table.RingRules;
+import dev.trimaran.cache.cluster.table.ClusterRules;
 import dev.trimaran.cache.core.store.packed.View;
 import dev.trimaran.testsupport.Seeds;
 import java.nio.charset.StandardCharsets;
@@ -74,7 +74,7 @@ final class LargeValuesTest {
           "EVAL redis.call('RPUSH','small',redis.call('LPOP','l')) 0");
 
   private static Scenario cluster(boolean logs, ClusterBug... bugs) {
-    RingRules rules = new RingRules(1, 1000, BYTES_PER_SECOND, 64L << 20, Set.of(bugs));
+    ClusterRules rules = new ClusterRules(1, 1000, BYTES_PER_SECOND, 64L << 20, Set.of(bugs));
     return new Scenario(new SimulatedCluster.Shape(1, 2, logs, 0, rules));
   }
 

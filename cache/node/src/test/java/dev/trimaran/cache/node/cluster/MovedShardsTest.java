@@ -2,8 +2,8 @@ package dev.trimaran.cache.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.cache.cluster.table.ClusterRules;
 import dev.trimaran.cache.cluster.table.Member;
-import dev.trimaran.cache.cluster.table.RingRules;
 import dev.trimaran.cache.node.model.CacheConfig.Durability;
 import dev.trimaran.cache.node.model.SyncPolicy;
 import dev.trimaran.simulation.DiskSettings;
@@ -23,7 +23,7 @@ final class MovedShardsTest {
   private static final int KEYS = 100;
 
   private static Scenario saved(int shards, int minCopies, Durability durability) {
-    var rules = new RingRules(minCopies, 1000, 64L << 20, 64L << 20, Set.of());
+    var rules = new ClusterRules(minCopies, 1000, 64L << 20, 64L << 20, Set.of());
     Scenario story =
         new Scenario(new SimulatedCluster.Shape(shards, 2, false, 0, rules).with(durability));
     SimulatedClient client = story.at("n1");

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimaran.cache.cluster.table.ClusterBug;
+import dev.trimaran.cache.cluster.table.ClusterRules;
 import dev.trimaran.cache.cluster.table.FailoverRecords;
-import dev.trimaran.cache.cluster.table.RingRules;
 import dev.trimaran.cache.node.model.CacheConfig.Durability;
 import dev.trimaran.cache.node.model.SavePoint;
 import dev.trimaran.cache.node.model.SyncPolicy;
@@ -24,7 +24,7 @@ final class OnlyCopyTest {
   private static final Durability SNAPSHOTS =
       new Durability(false, SyncPolicy.EVERYSEC, List.of(new SavePoint(3600, 1)));
   private static final SimulatedCluster.Shape LOGGED =
-      new SimulatedCluster.Shape(1, 2, true, 0, RingRules.DEFAULT);
+      new SimulatedCluster.Shape(1, 2, true, 0, ClusterRules.DEFAULT);
 
   /** A cluster with the key {@code k}, and the roles that its nodes had when it was written. */
   private static final class Story {

@@ -9,8 +9,8 @@ import dev.trimaran.cache.cluster.model.Message;
 import dev.trimaran.cache.cluster.model.MessageCodec;
 import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.table.ClusterBug;
+import dev.trimaran.cache.cluster.table.ClusterRules;
 import dev.trimaran.cache.cluster.table.Member;
-import dev.trimaran.cache.cluster.table.RingRules;
 import dev.trimaran.cache.cluster.table.Row;
 import dev.trimaran.simulation.LinkSettings;
 import dev.trimaran.simulation.NetworkFaults;
@@ -33,7 +33,7 @@ final class PlantedBugsTest {
   }
 
   private static SimulatedCluster.Shape copies(int copies) {
-    return new SimulatedCluster.Shape(1, copies, false, 0, RingRules.DEFAULT);
+    return new SimulatedCluster.Shape(1, copies, false, 0, ClusterRules.DEFAULT);
   }
 
   @Test

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.cache.cluster.replication.Primary;
 import dev.trimaran.cache.cluster.table.ClusterBug;
+import dev.trimaran.cache.cluster.table.ClusterRules;
 import dev.trimaran.cache.cluster.table.Member;
-import dev.trimaran.cache.cluster.table.RingRules;
 import dev.trimaran.cache.cluster.table.Row;
 import java.time.Duration;
 import java.util.List;
@@ -21,7 +21,7 @@ final class PrimaryRulesTest {
   private static final int BACKLOG_BYTES = 64 << 10;
 
   private static void check(ClusterBug bug, int copies, Predicate<Scenario> isSafe) {
-    RingRules rules = new RingRules(1, 1000, 64 << 20, BACKLOG_BYTES, Set.of());
+    ClusterRules rules = new ClusterRules(1, 1000, 64 << 20, BACKLOG_BYTES, Set.of());
     SimulatedCluster.Shape shape = new SimulatedCluster.Shape(1, copies, false, 0, rules);
     assertThat(isSafe.test(new Scenario(shape))).as("with the rule").isTrue();
     assertThat(isSafe.test(new Scenario(shape.with(Set.of(bug))))).as("with the bug").isFalse();

@@ -5,8 +5,8 @@ import static dev.trimaran.cache.node.cluster.RecoveryObserver.KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.cache.cluster.table.ClusterBug;
+import dev.trimaran.cache.cluster.table.ClusterRules;
 import dev.trimaran.cache.cluster.table.Member;
-import dev.trimaran.cache.cluster.table.RingRules;
 import dev.trimaran.cache.cluster.table.Row;
 import dev.trimaran.cache.node.cluster.RecoverySequence.Failure;
 import dev.trimaran.cache.node.cluster.RecoverySequence.Fault;
@@ -62,7 +62,7 @@ final class RecoveryRun {
   private RecoveryRun(RecoverySequence sequence, Set<ClusterBug> bugs) {
     this.sequence = sequence;
     Setup setup = sequence.setup();
-    var rules = new RingRules(setup.minCopies(), TIMEOUT_MS, 64L << 20, 64L << 20, bugs);
+    var rules = new ClusterRules(setup.minCopies(), TIMEOUT_MS, 64L << 20, 64L << 20, bugs);
     var shape = new SimulatedCluster.Shape(1, setup.copies(), false, 0, rules);
     int spares = setup.move() == Move.ALL ? setup.copies() : 1;
     int nodes = Math.max(SimulatedCluster.VOTERS, setup.copies() + spares);

@@ -3,8 +3,8 @@ package dev.trimaran.cache.node.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.cache.cluster.table.ClusterBug;
+import dev.trimaran.cache.cluster.table.ClusterRules;
 import dev.trimaran.cache.cluster.table.NodeEntry;
-import dev.trimaran.cache.cluster.table.RingRules;
 import dev.trimaran.cache.cluster.table.TableCodec;
 import dev.trimaran.cache.cluster.table.TableCommand;
 import dev.trimaran.cache.node.cluster.SimulatedCluster.Shape;
@@ -31,7 +31,8 @@ final class RedundancyTest {
 
   private static Shape shape(
       int shards, int copies, int minCopies, String policy, ClusterBug... bugs) {
-    RingRules rules = new RingRules(minCopies, 1000, 64 << 20, 1 << 20, GRACE_MS, Set.of(bugs));
+    ClusterRules rules =
+        new ClusterRules(minCopies, 1000, 64 << 20, 1 << 20, GRACE_MS, Set.of(bugs));
     return new Shape(shards, copies, false, 0, rules).withMemory(LIMIT, policy);
   }
 

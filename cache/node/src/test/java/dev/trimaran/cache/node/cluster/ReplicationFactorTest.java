@@ -3,10 +3,10 @@ package dev.trimaran.cache.node.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.cache.cluster.ring.HashRing;
+import dev.trimaran.cache.cluster.table.ClusterRules;
 import dev.trimaran.cache.cluster.table.Member;
 import dev.trimaran.cache.cluster.table.NodeEntry;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
-import dev.trimaran.cache.cluster.table.RingRules;
 import dev.trimaran.cache.cluster.table.TableCodec;
 import dev.trimaran.cache.cluster.table.TableCommand;
 import dev.trimaran.cache.node.cluster.SimulatedCluster.Shape;
@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ReplicationFactorTest {
 
   /** Moves are slow, so that a node is killed while they run. */
-  private static final RingRules SLOW_MOVES = new RingRules(1, 1000, 20_000, 4096, Set.of());
+  private static final ClusterRules SLOW_MOVES = new ClusterRules(1, 1000, 20_000, 4096, Set.of());
 
   private static String change(SimulatedCluster cluster, int factor) {
     cluster.simulation.run(Duration.ofSeconds(10)); // Gossip distributes the memory usage.
@@ -135,7 +135,8 @@ final class ReplicationFactorTest {
    * two of these shards would fit on a node, but the plan puts all three on n3.
    */
   private static SimulatedCluster withThreeLargeShards() {
-    Shape shape = new Shape(16, 1, false, 0, RingRules.DEFAULT).withMemory(8 << 20, "allkeys-lru");
+    Shape shape =
+        new Shape(16, 1, false, 0, ClusterRules.DEFAULT).withMemory(8 << 20, "allkeys-lru");
     SimulatedCluster cluster = new Scenario(shape).cluster;
     List<List<String>> plan = planForTwo(cluster.table.now);
     for (String node : List.of("n1", "n2", "n3")) {
@@ -181,7 +182,7 @@ final class ReplicationFactorTest {
 
   private static SimulatedCluster withFactorThree(int minimum) {
     return new Scenario(
-            new Shape(1, 3, false, 0, new RingRules(minimum, 1000, 1 << 20, 4096, Set.of())))
+            new Shape(1, 3, false, 0, new ClusterRules(minimum, 1000, 1 << 20, 4096, Set.of())))
         .cluster;
   }
 
@@ -230,7 +231,7 @@ final class ReplicationFactorTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
   void theStoredFactorDecidesWhetherDamagedFilesAreMovedAside(int stored) {
-    var scenario = new Scenario(new Shape(1, 3 - stored, true, 0, RingRules.DEFAULT));
+    var scenario = new Scenario(new Shape(1, 3 - stored, true, 0, ClusterRules.DEFAULT));
     SimulatedCluster cluster = scenario.cluster;
     assertThat(change(cluster, stored)).isEqualTo("OK");
     assertReplicas(cluster, stored);

@@ -2,7 +2,7 @@ package dev.trimaran.cache.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.cache.cluster.table.RingRules;
+import dev.trimaran.cache.cluster.table.ClusterRules;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,7 +21,7 @@ final class ReturningNodeTest {
               2,
               false,
               0,
-              new RingRules(1, 1000, MOVE_BYTES_PER_SECOND, 1 << 20, Set.of())));
+              new ClusterRules(1, 1000, MOVE_BYTES_PER_SECOND, 1 << 20, Set.of())));
 
   /** Stores so much that a node needs more than ten seconds to receive its share. */
   private void fill() {

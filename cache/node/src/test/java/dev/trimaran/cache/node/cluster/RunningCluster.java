@@ -8,11 +8,11 @@ import dev.trimaran.base.memory.MemoryPlan;
 import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.base.port.LinkFaults;
 import dev.trimaran.cache.cluster.NodeSettings;
+import dev.trimaran.cache.cluster.table.ClusterRules;
 import dev.trimaran.cache.cluster.table.ClusterShape;
 import dev.trimaran.cache.cluster.table.Member;
 import dev.trimaran.cache.cluster.table.NodeFacts;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
-import dev.trimaran.cache.cluster.table.RingRules;
 import dev.trimaran.cache.cluster.table.Row;
 import dev.trimaran.cache.cluster.table.TableCodec;
 import dev.trimaran.cache.core.model.Slots;
@@ -48,7 +48,8 @@ public final class RunningCluster implements AutoCloseable {
   private static final int VOTERS = 3;
 
   /** A busy test machine must not cause failovers. */
-  private static final RingRules RULES = new RingRules(1, 3000, 64L << 20, 8L << 20, Set.of());
+  private static final ClusterRules RULES =
+      new ClusterRules(1, 3000, 64L << 20, 8L << 20, Set.of());
 
   private record Running(CacheNode node, @Nullable FileDisk disk) {}
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.port.Randomness;
 import dev.trimaran.cache.cluster.table.ClusterBug;
-import dev.trimaran.cache.cluster.table.RingRules;
+import dev.trimaran.cache.cluster.table.ClusterRules;
 import dev.trimaran.cache.node.model.CacheConfig.Durability;
 import dev.trimaran.cache.node.model.SavePoint;
 import dev.trimaran.cache.node.model.SyncPolicy;
@@ -64,8 +64,8 @@ final class SeededRun {
     // Large values need a fast resync. They also need a small backlog, because a replica that
     // catches up receives the whole backlog at once.
     boolean hasMuchData = kind == Kind.LARGE_VALUES || kind == Kind.MAINTENANCE;
-    RingRules rules =
-        new RingRules(
+    ClusterRules rules =
+        new ClusterRules(
             kind != Kind.MAINTENANCE && random.nextInt(5) == 0 ? 2 : 1,
             1000,
             20_000L << 4 * (hasMuchData ? 2 : random.nextInt(3)),

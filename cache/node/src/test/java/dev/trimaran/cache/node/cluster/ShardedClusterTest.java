@@ -2,7 +2,7 @@ package dev.trimaran.cache.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.cache.cluster.table.RingRules;
+import dev.trimaran.cache.cluster.table.ClusterRules;
 import dev.trimaran.cache.core.model.Slots;
 import dev.trimaran.cache.core.protocol.session.Session;
 import java.util.HashSet;
@@ -134,7 +134,8 @@ final class ShardedClusterTest {
 
   @Test
   void theShardsOfANodeDeclaredLostReopenEmpty() {
-    Scenario single = new Scenario(new SimulatedCluster.Shape(16, 1, false, 0, RingRules.DEFAULT));
+    Scenario single =
+        new Scenario(new SimulatedCluster.Shape(16, 1, false, 0, ClusterRules.DEFAULT));
     String lost = single.primary("k");
     SimulatedClient operator = single.at(single.other("k"));
     assertThat(single.ask(operator, "SET k v", "RING REMOVE " + lost + " LOST"))
@@ -165,7 +166,8 @@ final class ShardedClusterTest {
   void evictionKeepsPrimariesAndReplicasNearTheMemoryLimit() {
     long limit = 8 << 20;
     Scenario small =
-        new Scenario(new SimulatedCluster.Shape(Slots.SHARDED, 2, false, limit, RingRules.DEFAULT));
+        new Scenario(
+            new SimulatedCluster.Shape(Slots.SHARDED, 2, false, limit, ClusterRules.DEFAULT));
     SimulatedClient writer = small.at("n1");
     String value = "v".repeat(2000);
     for (int i = 0; i < 20_000; i++) {

@@ -8,10 +8,10 @@ import dev.trimaran.base.NodeId;
 import dev.trimaran.cache.cluster.ClusterView;
 import dev.trimaran.cache.cluster.NodeSettings;
 import dev.trimaran.cache.cluster.table.ClusterBug;
+import dev.trimaran.cache.cluster.table.ClusterRules;
 import dev.trimaran.cache.cluster.table.ClusterShape;
 import dev.trimaran.cache.cluster.table.NodeFacts;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
-import dev.trimaran.cache.cluster.table.RingRules;
 import dev.trimaran.cache.cluster.table.Row;
 import dev.trimaran.cache.core.model.Slots;
 import dev.trimaran.cache.core.protocol.session.Consistency;
@@ -56,14 +56,14 @@ final class SimulatedCluster {
       long maxBytes,
       String policy,
       int databases,
-      RingRules rules) {
+      ClusterRules rules) {
 
     static final Durability FSYNC_ALWAYS = new Durability(true, SyncPolicy.ALWAYS, List.of());
 
     /**
      * Creates a shape. If {@code logs} is set, nodes keep a log with {@code appendfsync always}.
      */
-    Shape(int shards, int copies, boolean logs, long maxBytes, RingRules rules) {
+    Shape(int shards, int copies, boolean logs, long maxBytes, ClusterRules rules) {
       this(
           shards,
           copies,
@@ -95,7 +95,7 @@ final class SimulatedCluster {
     }
 
     static Shape defaults(int shards) {
-      return new Shape(shards, 2, false, 0, RingRules.DEFAULT);
+      return new Shape(shards, 2, false, 0, ClusterRules.DEFAULT);
     }
 
     Shape with(Set<ClusterBug> bugs) {
@@ -106,7 +106,7 @@ final class SimulatedCluster {
           maxBytes,
           policy,
           databases,
-          new RingRules(
+          new ClusterRules(
               rules.minCopies(),
               rules.timeoutMs(),
               rules.moveBytesPerSecond(),
@@ -247,9 +247,9 @@ final class SimulatedCluster {
     running.put(name, new SimulatedCache(this, settings, config, loadMs));
   }
 
-  private RingRules rules(String name) {
-    RingRules shared = shape.rules();
-    return new RingRules(
+  private ClusterRules rules(String name) {
+    ClusterRules shared = shape.rules();
+    return new ClusterRules(
         minimums.getOrDefault(name, shared.minCopies()),
         shared.timeoutMs(),
         shared.moveBytesPerSecond(),

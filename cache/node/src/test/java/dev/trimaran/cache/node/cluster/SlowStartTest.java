@@ -2,7 +2,7 @@ package dev.trimaran.cache.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimaran.cache.cluster.table.RingRules;
+import dev.trimaran.cache.cluster.table.ClusterRules;
 import dev.trimaran.simulation.Simulation;
 import java.time.Duration;
 import java.util.List;
@@ -13,7 +13,7 @@ final class SlowStartTest {
   @Test
   void aFormingClusterDoesNotAdviseDeclaringANodeLost() {
     Simulation simulation = new Simulation(1);
-    var shape = new SimulatedCluster.Shape(1, 2, true, 0, RingRules.DEFAULT);
+    var shape = new SimulatedCluster.Shape(1, 2, true, 0, ClusterRules.DEFAULT);
     SimulatedCluster cluster = new SimulatedCluster(simulation, shape, 0);
     // The node joins through the table's Raft group, but its bus does not answer.
     List.of("n1", "n2", "n3").forEach(name -> cluster.start(name, 0));

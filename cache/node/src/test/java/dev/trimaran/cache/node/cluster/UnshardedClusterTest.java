@@ -3,7 +3,7 @@ package dev.trimaran.cache.node.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.cache.cluster.model.Input;
-import dev.trimaran.cache.cluster.table.RingRules;
+import dev.trimaran.cache.cluster.table.ClusterRules;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -90,7 +90,7 @@ final class UnshardedClusterTest {
     Scenario strict =
         new Scenario(
             new SimulatedCluster.Shape(
-                1, 3, false, 0, new RingRules(3, 1000, 1 << 20, 1 << 20, Set.of())));
+                1, 3, false, 0, new ClusterRules(3, 1000, 1 << 20, 1 << 20, Set.of())));
     SimulatedClient writer = strict.at(strict.primary(""));
     assertThat(strict.ask(writer, "SET k 1", "WAIT 2 0")).isEqualTo("2");
     strict.cluster.kill(strict.copy(""));

@@ -15,7 +15,7 @@ import java.util.Set;
  *     are recreated on other nodes
  * @param bugs the planted bugs; empty except in tests
  */
-public record RingRules(
+public record ClusterRules(
     int minCopies,
     long timeoutMs,
     long moveBytesPerSecond,
@@ -25,10 +25,11 @@ public record RingRules(
 
   public static final long DEFAULT_RESTART_GRACE_MS = 60_000;
 
-  public static final RingRules DEFAULT = new RingRules(1, 1000, 64L << 20, 64L << 20, Set.of());
+  public static final ClusterRules DEFAULT =
+      new ClusterRules(1, 1000, 64L << 20, 64L << 20, Set.of());
 
   /** Creates settings with the default restart grace period. */
-  public RingRules(
+  public ClusterRules(
       int minCopies,
       long timeoutMs,
       long moveBytesPerSecond,
