@@ -9,6 +9,8 @@ import java.util.function.IntToLongFunction;
  * that, each doubling has eight, so a bucket's upper bound is at most 12.5% above its durations.
  * Every power of two is an upper bound. All nodes use the same buckets, so histograms can be
  * summed.
+ *
+ * @hidden for Trimaran's own modules
  */
 public final class LatencyBuckets {
 

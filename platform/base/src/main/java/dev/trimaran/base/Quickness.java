@@ -3,6 +3,8 @@ package dev.trimaran.base;
 /**
  * A moving average of a task's execution time, used to decide whether the task may run inline on a
  * shared thread. A task counts as quick if it averages less than one millisecond.
+ *
+ * @hidden for Trimaran's own modules
  */
 public final class Quickness {
 

@@ -64,7 +64,7 @@ class PublicApiTest {
       assertThat(client.resolve("config")).doesNotExist();
       assertThat(ClassFile.of().parse(client.resolve("TrimaranBuilder.class")).methods())
           .extracting(method -> method.methodName().stringValue())
-          .contains("connect")
+          .contains("build")
           .doesNotContain("localMember");
     }
   }

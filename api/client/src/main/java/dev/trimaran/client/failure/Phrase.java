@@ -3,6 +3,8 @@ package dev.trimaran.client.failure;
 /**
  * A part of a failure's text that refers to the caller's settings. A program with its own names for
  * the settings replaces it.
+ *
+ * @hidden for Trimaran's own modules
  */
 public enum Phrase {
   CHECK_NODES("check the addresses, and that the nodes are running"),

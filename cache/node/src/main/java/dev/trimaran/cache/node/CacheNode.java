@@ -47,7 +47,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A running cache node. One event loop owns the data and serves the sockets. */
+/**
+ * A running cache node. One event loop owns the data and serves the sockets.
+ *
+ * @hidden for Trimaran's own modules
+ */
 public final class CacheNode implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(CacheNode.class);
@@ -171,7 +175,6 @@ public final class CacheNode implements AutoCloseable {
    * the future returned by {@link #stopped} fails with a {@link RefusedByClusterException}.
    *
    * @param cluster the cluster settings, or null for a standalone node
-   * @hidden for Trimaran's own modules
    */
   public static CacheNode start(
       CacheConfig config,
@@ -306,11 +309,7 @@ public final class CacheNode implements AutoCloseable {
     return execution.inside(database);
   }
 
-  /**
-   * Returns the event loop, in order to measure its delay.
-   *
-   * @hidden for Trimaran's own modules
-   */
+  /** Returns the event loop, in order to measure its delay. */
   public ScheduledExecutorService eventLoop() {
     return loop;
   }

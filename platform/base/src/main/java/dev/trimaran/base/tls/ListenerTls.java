@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * @param acceptsClearText whether a connection that does not begin with a TLS handshake is served.
  *     Such a connection needs no certificate, whatever {@code clientAuth} says.
  * @param clearConnections the number of open clear-text connections, which the listener updates
+ * @hidden for Trimaran's own modules
  */
 public record ListenerTls(
     Tls tls, ClientAuth clientAuth, boolean acceptsClearText, AtomicInteger clearConnections) {
