@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.lang.model.element.Modifier;
 
 /**
  * The types and methods that users see: those of the published Javadoc, which each module's POM
@@ -51,7 +52,9 @@ final class Documented {
     }
     for (SourceFile file : SourceFile.parse(texts)) {
       String prefix = file.path().substring(0, file.path().lastIndexOf('/') + 1);
-      file.unit().getTypeDecls().forEach(type -> add(file, prefix, type));
+      if (file.unit().getTypeDecls().stream().anyMatch(Documented::isPublic)) {
+        file.unit().getTypeDecls().forEach(type -> add(file, prefix, type));
+      }
     }
   }
 
@@ -71,6 +74,11 @@ final class Documented {
       types.add(name);
       type.getMembers().forEach(member -> add(file, name + "$", member));
     }
+  }
+
+  private static boolean isPublic(Tree tree) {
+    return tree instanceof ClassTree type
+        && type.getModifiers().getFlags().contains(Modifier.PUBLIC);
   }
 
   private static boolean isHidden(SourceFile file, Tree tree) {
