@@ -44,7 +44,7 @@ class LoadHistoryTest {
   }
 
   @Test
-  void readsTheSamplesOfEarlierAndLaterReleases() {
+  void readsTheSamplesOfLaterReleases() {
     String json =
         """
         {"second":7,"systems":{"kv":{"requests":2,"errors":0,"timed":2,"micros":9}},"later":1}\
