@@ -47,7 +47,7 @@ class LoadHistoryTest {
   void readsTheSamplesOfLaterReleases() {
     String json =
         """
-        {"second":7,"systems":{"kv":{"requests":2,"errors":0,"timed":2,"micros":9}},"later":1}\
+        {"second":7,"systems":{"kv":{"requests":2,"errors":0,"timed":2,"micros":9,"latency":{}}},"later":1}\
         """;
     var counts = new RequestCounts(2, 0, 2, 9, LatencyCounts.NONE);
     assertThat(Request.JSON.readValue(json, Sample.class))
