@@ -221,7 +221,6 @@ public final class Agreement implements AutoCloseable {
   private synchronized Round compare(PeerAnswers answers, Verdict ofSplit, boolean isSplitDecided) {
     NodeIdentity self = identity.get();
     List<Answer> peers = peers(self, answers);
-
     Verdict verdict = ofSplit;
     boolean isOpposed = false;
     boolean isDecided = isSplitDecided;

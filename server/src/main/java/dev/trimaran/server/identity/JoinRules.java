@@ -95,7 +95,6 @@ final class JoinRules {
   }
 
   private Decision withoutAnswer(PeerAnswers answers) {
-
     if (!answers.tlsFailures().isEmpty()
         && (hasJoinFlag || config.cluster().start() != Start.NEW)) {
       return new Wait(

@@ -107,7 +107,6 @@ class JoinRulesTest {
   @Test
   void aRejoiningNodeWaitsForAResponse() {
     assertSays(decide(answers(), "--name=n1", FOUNDERS, REJOIN), Wait.class, "no member answers");
-
     PeerAnswers nobodyToAsk = new PeerAnswers(List.of(), List.of(), List.of());
     assertSays(decide(nobodyToAsk, REJOIN), Refuse.class, "no other voter", "--join");
   }

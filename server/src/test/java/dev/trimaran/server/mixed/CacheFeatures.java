@@ -109,7 +109,6 @@ final class CacheFeatures {
       for (String tag : tags(name)) {
         String token = "";
         for (String line : lines) {
-
           try {
             String command =
                 line.replaceFirst("^\\?", "").replace("@", tag).replace("TOKEN", token);

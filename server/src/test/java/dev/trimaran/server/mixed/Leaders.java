@@ -27,7 +27,6 @@ final class Leaders {
         Clients n3 = new Clients(cluster, 3)) {
       List<Clients> all = List.of(n1, n2, n3);
       Clients target = all.get(node - 1);
-
       for (Clients each : all) {
         var priority = SetNodePriorityReq.newBuilder().setPriority(each == target ? 1 : -1);
         OperationsGrpc.newBlockingStub(each.events()).setNodePriority(priority.build());

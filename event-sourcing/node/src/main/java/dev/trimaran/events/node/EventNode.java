@@ -98,7 +98,6 @@ public final class EventNode implements AutoCloseable {
         Set<PlantedBug> bugs,
         Consumer<IOException> onFailure)
         throws IOException {
-
       SipHash hash = NameKey.of(world.disk(), config.hash(), onFailure);
       var keys = new RowKeys(hash, config.index().segmentEvents());
       var index = new EventIndex(world, config.index(), secret(hash), memory, onFailure);

@@ -67,7 +67,6 @@ class FullTablesTest {
   private NodeOnFiles start(long share) throws IOException {
     NodeOnFiles running = start(ONE, NodeOnFiles.addresses(ONE), share);
     running.node().raft().readIndex().join();
-
     return running;
   }
 
@@ -144,7 +143,6 @@ class FullTablesTest {
                 running.node().tables())) {
       var writer = new EncryptingWriter(running.node().writer(), vault, running.node().reader());
       writer.write(about("anna")).join();
-
       running.node().tables().newReservation().set(SHARE / 2);
 
       assertThatThrownBy(writer.write(about("bert"))::join)

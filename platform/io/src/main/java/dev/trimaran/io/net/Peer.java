@@ -170,7 +170,6 @@ final class Peer {
     connectedTo = target;
     attempts = 0;
     cancelRetry();
-
     silentChecks = 0;
     stalledChecks = 0;
     wantsTls = outbound && !hasTls && network.tls() != null;

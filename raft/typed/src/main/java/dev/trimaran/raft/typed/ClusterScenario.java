@@ -214,7 +214,6 @@ final class ClusterScenario<M extends TypedMachine<C, R>, C, R> {
       throw new AssertionError("a node cannot restart: " + e.getMessage(), e);
     }
     World world = simulation.world(id);
-
     var codecs = CompletableFuture.completedFuture(type);
     var clock =
         new ClusterClock(world, raft, NodeLimits.DEFAULT, node.replica::timeMs, () -> clocks(id));

@@ -163,7 +163,6 @@ final class GroupRegistry {
 
     } catch (CompletionException | IllegalArgumentException e) {
       Throwable cause = e.getCause() == null ? e : e.getCause();
-
       inDoubt = cause instanceof RaftException raft && !raft.definite();
       // A leader change or a full disk is unrelated to the group, so the client may retry.
       boolean retryable =

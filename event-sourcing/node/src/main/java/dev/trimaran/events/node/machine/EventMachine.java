@@ -187,7 +187,6 @@ public final class EventMachine implements StateMachine, Heads {
     Scavenges latest = state.scavenges();
     latestScavenge = latest.latest();
     appliedIndex = raftIndex;
-
     try {
       index.publish();
       table.onBatchApplied();
@@ -203,7 +202,6 @@ public final class EventMachine implements StateMachine, Heads {
 
   private void publishSize() {
     ids.set(state.recentIdBytes());
-
     Capture open = capture;
     if (open != null) {
       open.copies.set(open.rowBytes + state.copiedBytesSince(open.position));

@@ -121,7 +121,6 @@ public final class TableMemory {
 
     private Grant(long bytes) {
       this.bytes = bytes;
-
       pendingBytes += bytes;
     }
 
@@ -144,7 +143,6 @@ public final class TableMemory {
   public synchronized Grant admit(long bytes, boolean mayUseReserve) {
     Peer fullest = fullest();
     long room = roomBytes(fullest);
-
     // The other members admit commands at the same time.
     long ownRoom = room / (pendingBytes == 0 ? 1 : peers.size() + 1);
     if (pendingBytes + bytes <= ownRoom) {

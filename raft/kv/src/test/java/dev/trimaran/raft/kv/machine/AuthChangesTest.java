@@ -184,7 +184,6 @@ class AuthChangesTest {
   @Test
   void snapshotsHaveNoAuthStateUntilAuthIsUsed() throws IOException {
     byte[] compaction = Commands.compact(1);
-
     assertThat(KvCommand.asUser(Caller.ANONYMOUS, compaction)).isSameAs(compaction);
     assertRejected(new DeleteUser("a"), KvError.USER_NOT_FOUND);
     byte[] unused = store.snapshot();

@@ -165,7 +165,6 @@ public final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBas
 
   private Status checkActivation(AlarmRequest request) {
     if (request.getAlarm() == AlarmType.UNRECOGNIZED) {
-
       return Status.INVALID_ARGUMENT.withDescription(
           "trimaran: the alarm type is unknown; use NOSPACE or CORRUPT");
     }

@@ -91,10 +91,8 @@ final class AuthService extends AuthGrpc.AuthImplBase {
   private final Quota quota;
 
   AuthService(ServiceContext services, Passwords passwords, Logins logins, Quota quota) {
-
     this.quota = quota;
     this.services = services;
-
     this.passwords = passwords;
     this.logins = logins;
   }

@@ -33,7 +33,6 @@ final class InitialRoot {
   private static final int TICKS_PER_WARNING = 100;
 
   private final ServiceContext services;
-
   private final Passwords passwords;
   private final @Nullable String password;
   private final CompletableFuture<Void> done = new CompletableFuture<>();
@@ -49,9 +48,7 @@ final class InitialRoot {
   private volatile String obstacle = "the cluster has no leader";
 
   InitialRoot(ServiceContext services, Passwords passwords, Optional<String> password) {
-
     this.services = services;
-
     this.passwords = passwords;
     this.password = password.orElse(null);
   }
@@ -93,7 +90,6 @@ final class InitialRoot {
     if (!attempt.isDone() || services.node().view().leader() == null) {
       return;
     }
-
     // A node that is only catching up with the log finds the user after the read index.
     ByteString plain = ByteString.copyFromUtf8(password);
     attempt =

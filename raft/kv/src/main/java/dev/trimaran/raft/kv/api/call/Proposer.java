@@ -23,11 +23,9 @@ public final class Proposer {
   private static final int ENVELOPE_BYTES = 18;
 
   private final RaftNode node;
-
   private final ApiLimits limits;
 
   public Proposer(RaftNode node, ApiLimits limits) {
-
     this.node = node;
     this.limits = limits;
   }
