@@ -245,7 +245,7 @@ export async function demoEvents(page) {
   });
   assert.doesNotMatch(await page.innerText('table[aria-label="Events"]'), /[$]/);
   await inspect(page, "events");
-  await go(page, `events?position=${position}`);
+  await go(page, `data?store=events&open=${position}`);
   await shows(page, "OrderPlaced", "#causes");
   const data = JSON.stringify({ note: MARKUP });
   await send(page, "Append event", { stream: MARKUP, type: MARKUP, data }, "Append");
