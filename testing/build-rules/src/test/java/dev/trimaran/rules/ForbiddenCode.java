@@ -13,7 +13,14 @@ import java.util.regex.Pattern;
 final class ForbiddenCode implements SourceRule {
 
   private static final List<String> LIBRARIES =
-      List.of("platform", "api", "testing/linearizability", "raft", "cache", "event-sourcing");
+      List.of(
+          "platform",
+          "api",
+          "operations",
+          "testing/linearizability",
+          "raft",
+          "cache",
+          "event-sourcing");
   private static final List<String> CORES =
       List.of("raft/core", "cache/core", "cache/cluster", "event-sourcing/core");
 

@@ -183,7 +183,7 @@ class SourceCanariesTest {
   }
 
   @Test
-  void adminNeitherExitsNorBuildsChannels() {
+  void operationsNeitherExitNorBuildChannels() {
     String code = "import io.grpc.ManagedChannelBuilder; class A { void a() { System.exit(1); } }";
     assertThat(
             new ForbiddenCode().violations(SourceFile.of("operations/src/main/java/A.java", code)))
