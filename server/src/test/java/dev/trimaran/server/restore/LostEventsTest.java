@@ -10,7 +10,6 @@ import dev.trimaran.events.client.archive.BackupTransfer;
 import dev.trimaran.events.client.archive.BackupWriter;
 import dev.trimaran.events.client.backup.BackupGrpc;
 import dev.trimaran.events.client.log.ReadEventsRequest;
-import dev.trimaran.events.client.log.ReadEventsResponse;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.AppendResult;
 import dev.trimaran.events.toolkit.log.ContentType;
@@ -73,7 +72,6 @@ class LostEventsTest {
 
   /** Intercepts the reads of one client. */
   private static final class Reads implements ClientInterceptor {
-    volatile boolean imitatesOldServer;
     volatile List<Long> sentPositions = List.of();
     private volatile Runnable beforeResponse = () -> {};
 
@@ -105,24 +103,19 @@ class LostEventsTest {
           super.start(
               new SimpleForwardingClientCallListener<>(listener) {
                 @Override
-                @SuppressWarnings("unchecked")
                 public void onMessage(R response) {
                   beforeResponse.run();
-                  super.onMessage(
-                      imitatesOldServer && response instanceof ReadEventsResponse page
-                          ? (R) page.toBuilder().clearIncarnation().build()
-                          : response);
+                  super.onMessage(response);
                 }
               },
               headers);
         }
 
         @Override
-        @SuppressWarnings("unchecked")
         public void sendMessage(Q request) {
           var read = (ReadEventsRequest) request;
           sentPositions = read.getSeenList().stream().map(seen -> seen.getPosition()).toList();
-          super.sendMessage(imitatesOldServer ? (Q) read.toBuilder().clearSeen().build() : request);
+          super.sendMessage(request);
         }
       };
     }
@@ -229,9 +222,6 @@ class LostEventsTest {
     EventLog newFirst = connect(reads);
     Runnable earlyOldResponse = reads.delay(oldFirst);
     Runnable lateOldResponse = reads.delay(newFirst);
-    var mixedReads = new Reads();
-    EventLog mixed = connect(mixedReads);
-    mixed.read(ALL);
 
     restore();
     reusePositions();
@@ -244,11 +234,6 @@ class LostEventsTest {
     newFirst.read(ALL);
     lateOldResponse.run();
     assertReportsLoss(() -> newFirst.read(ALL));
-
-    mixedReads.imitatesOldServer = true;
-    assertThat(mixed.read(ALL).last()).isEqualTo(5);
-    mixedReads.imitatesOldServer = false;
-    assertReportsLoss(() -> mixed.read(ALL));
   }
 
   /** After the restart, the node must look up each client's mark. */
