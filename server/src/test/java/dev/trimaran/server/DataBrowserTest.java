@@ -243,7 +243,9 @@ class DataBrowserTest {
     String first = ok("GET data/key", "key", "h").at("/shown/revision").asString();
     ok("POST data/key/delete", "key", "h");
     for (int i = 0; i < 20; i++) {
-      ok("POST keys", "key", "h", "value", "v" + i);
+      String revision =
+          i == 0 ? "0" : ok("GET data/key", "key", "h").at("/shown/revision").asString();
+      ok("POST data/key", "key", "h", "value", "v" + i, "revision", revision);
     }
     List<List<String>> history = pages("/value/text", "GET data/key", "key", "h");
     assertThat(history).containsExactly(numbered("v%d", 20).reversed(), List.of("", "first"));
@@ -386,16 +388,16 @@ class DataBrowserTest {
               .findFirst()
               .orElseThrow();
       ok("GET data/entries");
-      ok("GET cache", "key", "k");
+      ok("GET data/entry", "key", "k");
       assertThat(redis.info("stats").lines()).contains(accepted);
 
       redis.clientKill(ClientKillParams.clientKillParams().type(ClientType.NORMAL));
-      ok("POST cache", "key", "k", "value", "after the connection was closed");
+      ok("POST data/entry", "key", "reconnected", "type", "string", "create", "1", "value", "v");
 
       redis.configSet("requirepass", "set at run time");
       try {
         assertRejected(503, "NOAUTH", "GET data/entry", "key", "k");
-        assertRejected(503, "NOAUTH", "GET cache", "key", "k");
+        assertRejected(503, "NOAUTH", "GET data/entry", "key", "k");
       } finally {
         redis.auth("set at run time");
         redis.configSet("requirepass", "");
