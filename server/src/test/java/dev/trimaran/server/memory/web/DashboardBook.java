@@ -234,6 +234,7 @@ public final class DashboardBook implements RecipeBook {
   }
 
   private void readCauses(int client) throws IOException {
+    http.get("/api/data/event?position=" + lastPosition).expect(client, 200, "[{}]");
     http.get("/api/data/event?position=" + lastPosition)
         .expect(client, 200, "'id':'" + new UUID(7, 1));
   }
