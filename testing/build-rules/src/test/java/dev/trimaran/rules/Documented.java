@@ -23,7 +23,7 @@ import javax.lang.model.element.Modifier;
  */
 final class Documented {
 
-  /** What learners implement, and what the files that `learn init` writes refer to. */
+  /** The interfaces that learners implement, and the types that a lab's files refer to. */
   private static final String COURSE =
       "learn.((raft|ring|gossip|quorum|store|show|views|parts).\\w+|Lab|adapter.(LabConsensus|Parts))";
 

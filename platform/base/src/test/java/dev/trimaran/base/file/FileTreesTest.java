@@ -24,7 +24,7 @@ class FileTreesTest {
   }
 
   @Test
-  @DisabledOnOs(OS.WINDOWS)
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs symbolic links")
   void keepsTheTargetOfASymbolicLink(@TempDir Path directory) throws IOException {
     Path target = Files.createDirectory(directory.resolve("target"));
     Path file = Files.writeString(target.resolve("file"), "text");

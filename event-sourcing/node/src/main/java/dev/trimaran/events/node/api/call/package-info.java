@@ -1,5 +1,5 @@
 /**
- * What every call has: the node's reader and writer, the configuration, the request's headers and
+ * The context of a call: the node's reader and writer, the configuration, the request's headers and
  * the caller's permissions.
  */
 @NullMarked
