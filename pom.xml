@@ -218,6 +218,12 @@
         <artifactId>picocli</artifactId>
         <version>4.7.7</version>
       </dependency>
+      <!-- Cron expressions of scheduled jobs -->
+      <dependency>
+        <groupId>com.cronutils</groupId>
+        <artifactId>cron-utils</artifactId>
+        <version>9.2.1</version>
+      </dependency>
       <!-- JSON -->
       <dependency>
         <groupId>tools.jackson.core</groupId>

@@ -13,7 +13,7 @@
 
   <properties>
     <module.name>dev.trimaran.events.toolkit</module.name>
-    <javadoc.sources>(?!events.toolkit.(audit|limits|process.(checkpoint|deadlines|steps)|reset|worker)).+</javadoc.sources>
+    <javadoc.sources>(?!events.toolkit.(audit|limits|process.(checkpoint|deadlines|schedule|steps)|reset|worker)).+</javadoc.sources>
   </properties>
 
   <dependencies>
@@ -30,6 +30,10 @@
     <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.cronutils</groupId>
+      <artifactId>cron-utils</artifactId>
     </dependency>
   </dependencies>
 

@@ -4,11 +4,13 @@ open module dev.trimaran.events.toolkit {
   requires transitive dev.trimaran.json;
   requires transitive java.sql;
   requires transitive tools.jackson.databind;
+  requires com.cronutils;
 
   exports dev.trimaran.events.toolkit;
   exports dev.trimaran.events.toolkit.audit;
   exports dev.trimaran.events.toolkit.context;
   exports dev.trimaran.events.toolkit.decider;
+  exports dev.trimaran.events.toolkit.history;
   exports dev.trimaran.events.toolkit.limits;
   exports dev.trimaran.events.toolkit.log;
   exports dev.trimaran.events.toolkit.memory;
@@ -16,6 +18,7 @@ open module dev.trimaran.events.toolkit {
   exports dev.trimaran.events.toolkit.process;
   exports dev.trimaran.events.toolkit.process.checkpoint;
   exports dev.trimaran.events.toolkit.process.deadlines;
+  exports dev.trimaran.events.toolkit.process.schedule;
   exports dev.trimaran.events.toolkit.process.steps;
   exports dev.trimaran.events.toolkit.projection;
   exports dev.trimaran.events.toolkit.reset;

@@ -2,6 +2,7 @@ package dev.trimaran.events.embedded;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.trimaran.events.toolkit.log.EventLog;
+import dev.trimaran.events.toolkit.memory.ManualClock;
 import dev.trimaran.events.toolkit.memory.MemoryEventLog;
 import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
 import dev.trimaran.io.loopback.FreePorts;
@@ -9,6 +10,7 @@ import dev.trimaran.testsupport.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.UUID;
@@ -58,12 +60,23 @@ public final class LogFixture implements AutoCloseable {
   }
 
   public EventLog newLog() throws Exception {
+    return open(InstantSource.system());
+  }
+
+  /** Returns a log whose events have the time of a test's clock. */
+  public EventLog newLog(ManualClock clock) throws Exception {
+    EventLog log = open(clock);
+    return kind == LogKind.MEMORY || kind == LogKind.POSTGRES ? log : clock.stamping(log);
+  }
+
+  private EventLog open(InstantSource clock) throws Exception {
     return closing(
         switch (kind) {
-          case MEMORY -> new MemoryEventLog();
+          case MEMORY -> new MemoryEventLog(clock);
           case POSTGRES ->
               PostgresEventLog.builder(pool(postgres().url()))
                   .schema("log" + UUID.randomUUID().toString().replace('-', '_'))
+                  .clock(clock)
                   .open();
           case EMBEDDED -> {
             Path directory = newDirectory();

@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit;
 
 import dev.trimaran.events.toolkit.context.EventContext;
+import dev.trimaran.events.toolkit.limits.ErasureNotices;
 import dev.trimaran.events.toolkit.limits.Reads;
 import dev.trimaran.events.toolkit.limits.SubjectMetadata;
 import dev.trimaran.events.toolkit.log.EventLog;
@@ -41,7 +42,7 @@ final class Erasure {
   }
 
   boolean forget(EventLog log, String subject) {
-    boolean hadNamedData = log.forget(subject);
+    boolean hadNamedData = forgetAndAnnounce(log, subject);
     if (events.subjectTypes().isEmpty()) {
       return hadNamedData;
     }
@@ -51,6 +52,20 @@ final class Erasure {
     search.firstPositions.keySet().forEach(search::eraseSnapshots);
     search.requireNothingRemains();
     return hadNamedData || !search.firstPositions.isEmpty();
+  }
+
+  /** The toolkit's logs announce an erasure themselves, but an application's own log may not. */
+  private static boolean forgetAndAnnounce(EventLog log, String subject) {
+    Read notices = Read.stream(ErasureNotices.STREAM).upToDate();
+    long last = log.read(notices.backwards().atMost(1)).last();
+    boolean hadData = log.forget(subject);
+    if (last == Page.ENDED
+        || log.read(notices.from(last + 1)).events().stream()
+            .map(ErasureNotices::subjectOf)
+            .noneMatch(subject::equals)) {
+      ErasureNotices.append(log, subject);
+    }
+    return hadData;
   }
 
   private final class Search {

@@ -1,19 +1,22 @@
 package dev.trimaran.events.toolkit;
 
 import dev.trimaran.base.Checks;
-import dev.trimaran.events.toolkit.audit.TagAudit;
 import dev.trimaran.events.toolkit.context.EventContext;
 import dev.trimaran.events.toolkit.context.Metadata;
 import dev.trimaran.events.toolkit.context.MetadataSource;
 import dev.trimaran.events.toolkit.decider.CommandHandler;
+import dev.trimaran.events.toolkit.decider.CommandListener;
 import dev.trimaran.events.toolkit.decider.Decider;
 import dev.trimaran.events.toolkit.decider.Decision;
+import dev.trimaran.events.toolkit.decider.PastEvents;
 import dev.trimaran.events.toolkit.decider.PastStates;
 import dev.trimaran.events.toolkit.decider.Query;
 import dev.trimaran.events.toolkit.decider.RetryPolicy;
 import dev.trimaran.events.toolkit.decider.StreamDecision;
 import dev.trimaran.events.toolkit.decider.StreamState;
 import dev.trimaran.events.toolkit.decider.WrongExpectedRevisionException;
+import dev.trimaran.events.toolkit.history.HistoryPage;
+import dev.trimaran.events.toolkit.history.Paging;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.AppendResult;
 import dev.trimaran.events.toolkit.log.EventLog;
@@ -22,17 +25,23 @@ import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.events.toolkit.log.Page;
 import dev.trimaran.events.toolkit.log.ProposedEvent;
 import dev.trimaran.events.toolkit.log.Read;
+import dev.trimaran.events.toolkit.memory.ManualClock;
 import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
 import dev.trimaran.events.toolkit.process.HandlerBuilder;
 import dev.trimaran.events.toolkit.process.HandlerGroup;
 import dev.trimaran.events.toolkit.process.HandlerListener;
+import dev.trimaran.events.toolkit.process.JobBuilder;
+import dev.trimaran.events.toolkit.process.JobFunction;
+import dev.trimaran.events.toolkit.process.JobListener;
 import dev.trimaran.events.toolkit.process.ProcessDefinition;
 import dev.trimaran.events.toolkit.process.ProcessListener;
 import dev.trimaran.events.toolkit.process.ProcessWorker;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
 import dev.trimaran.events.toolkit.serialization.JsonEvents;
 import dev.trimaran.events.toolkit.snapshot.Snapshots;
+import dev.trimaran.events.toolkit.worker.TimeLapse;
 import dev.trimaran.events.toolkit.worker.WorkerClock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -61,16 +70,6 @@ public final class EventStore implements AutoCloseable {
   private final Snapshots snapshots;
   private final Extensions extensions;
 
-  /** The state that a derived store inherits, other than its policies. */
-  private record Extensions(
-      List<ProcessListener> processListeners,
-      List<HandlerListener> handlerListeners,
-      EventSerializer writer,
-      @Nullable HandlerGroup handlers,
-      TagAudit tags,
-      Erasure erasure,
-      InstantSource clock) {}
-
   private EventStore(
       EventLog log,
       EventSerializer events,
@@ -82,7 +81,9 @@ public final class EventStore implements AutoCloseable {
     this.retries = retries;
     this.snapshots = snapshots;
     this.extensions = extensions;
-    var commands = new CommandHandler(log, extensions.writer(), retries, snapshots);
+    var commands =
+        new CommandHandler(log, extensions.writer(), retries, snapshots)
+            .reportingTo(extensions.listeners().commands());
     this.handler = extensions.handlers() == null ? commands.savingOnlyAfterWrites() : commands;
   }
 
@@ -93,18 +94,7 @@ public final class EventStore implements AutoCloseable {
   public static EventStore over(EventLog log, EventSerializer events) {
     var _ = events.conversions(); // Throws if two classes have the same type name.
     return new EventStore(
-        log,
-        events,
-        RetryPolicy.DEFAULT,
-        Snapshots.NONE,
-        new Extensions(
-            List.of(),
-            List.of(),
-            events,
-            new HandlerGroup(log, events),
-            new TagAudit(log, events, System::nanoTime),
-            new Erasure(events),
-            InstantSource.system()));
+        log, events, RetryPolicy.DEFAULT, Snapshots.NONE, Extensions.of(log, events));
   }
 
   /** Returns a store that uses the same log and retries conflicts according to the given policy. */
@@ -124,24 +114,27 @@ public final class EventStore implements AutoCloseable {
 
   /** Returns a store whose {@linkplain #worker workers} also report to the given listener. */
   public EventStore reportingTo(ProcessListener listener) {
-    if (extensions.processListeners().contains(listener)) {
-      return this;
-    }
-    List<ProcessListener> allListeners = new ArrayList<>(extensions.processListeners());
-    allListeners.add(listener);
-    return with(allListeners, extensions.handlerListeners(), extensions.writer());
+    return with(extensions.listeners().plusProcesses(listener));
   }
 
   /**
    * Returns a store whose {@linkplain #handler event handlers} also report to the given listener.
    */
   public EventStore reportingHandlersTo(HandlerListener listener) {
-    if (extensions.handlerListeners().contains(listener)) {
-      return this;
-    }
-    List<HandlerListener> allListeners = new ArrayList<>(extensions.handlerListeners());
-    allListeners.add(listener);
-    return with(extensions.processListeners(), allListeners, extensions.writer());
+    return with(extensions.listeners().plusHandlers(listener));
+  }
+
+  /** Returns a store whose {@linkplain #job jobs} also report to the given listener. */
+  public EventStore reportingJobsTo(JobListener listener) {
+    return with(extensions.listeners().plusJobs(listener));
+  }
+
+  /**
+   * Returns a store whose commands, and those of its process managers, are also reported to the
+   * given listener.
+   */
+  public EventStore reportingCommandsTo(CommandListener listener) {
+    return with(extensions.listeners().plusCommands(listener));
   }
 
   /**
@@ -150,9 +143,8 @@ public final class EventStore implements AutoCloseable {
    */
   public EventStore withContext(UnaryOperator<EventContext> adjust) {
     return with(
-        extensions.processListeners(),
-        extensions.handlerListeners(),
-        new ContextualEvents(extensions.writer(), adjust, () -> Metadata.NONE));
+        extensions.withWriter(
+            new ContextualEvents(extensions.writer(), adjust, () -> Metadata.NONE)));
   }
 
   /**
@@ -162,71 +154,37 @@ public final class EventStore implements AutoCloseable {
    */
   public EventStore withMetadata(MetadataSource source) {
     return with(
-        extensions.processListeners(),
-        extensions.handlerListeners(),
-        new ContextualEvents(extensions.writer(), UnaryOperator.identity(), source));
+        extensions.withWriter(
+            new ContextualEvents(extensions.writer(), UnaryOperator.identity(), source)));
   }
 
   /**
    * Returns a store with the same serializer, retry policy, metadata sources and {@linkplain
    * #withContext context function} on another log, such as a view that appends in the application's
    * transaction. It uses the same snapshots, but saves one only after a command has appended, so
-   * that a read takes no lock. It has no listeners or event handlers.
+   * that a read takes no lock. It has no event handlers or jobs, and reports only its commands.
    */
   public EventStore withLog(EventLog other) {
-    return new EventStore(
-        other,
-        events,
-        retries,
-        snapshots,
-        new Extensions(
-            List.of(),
-            List.of(),
-            extensions.writer(),
-            null,
-            extensions.tags(),
-            extensions.erasure(),
-            extensions.clock()));
+    return new EventStore(other, events, retries, snapshots, extensions.withoutWorkers());
   }
 
   /**
-   * Returns a store whose {@linkplain #worker(ProcessDefinition) workers} use a test's clock for
-   * deadlines. Leases and call timeouts stay in real time. Give the log the same clock, because a
-   * deadline counts from the timestamp of an event.
+   * Returns a store whose {@linkplain #worker(ProcessDefinition) workers} and jobs use a test's
+   * clock for deadlines. Leases and call timeouts stay in real time. Give the log the same clock,
+   * because a deadline counts from the timestamp of an event.
    */
   public EventStore withClock(InstantSource clock) {
-    return new EventStore(
-        log,
-        events,
-        retries,
-        snapshots,
-        new Extensions(
-            extensions.processListeners(),
-            extensions.handlerListeners(),
-            extensions.writer(),
-            extensions.handlers(),
-            extensions.tags(),
-            extensions.erasure(),
-            new WorkerClock.ForDeadlines(clock)));
+    return with(extensions.withClock(new WorkerClock.ForDeadlines(clock)));
   }
 
-  private EventStore with(
-      List<ProcessListener> processListeners,
-      List<HandlerListener> handlerListeners,
-      EventSerializer writer) {
-    return new EventStore(
-        log,
-        events,
-        retries,
-        snapshots,
-        new Extensions(
-            processListeners,
-            handlerListeners,
-            writer,
-            extensions.handlers(),
-            extensions.tags(),
-            extensions.erasure(),
-            extensions.clock()));
+  private EventStore with(Extensions.Listeners listeners) {
+    return listeners.equals(extensions.listeners())
+        ? this
+        : with(extensions.withListeners(listeners));
+  }
+
+  private EventStore with(Extensions changed) {
+    return new EventStore(log, events, retries, snapshots, changed);
   }
 
   /** Returns the view of the transaction that this thread's calls join, or else the log. */
@@ -349,9 +307,14 @@ public final class EventStore implements AutoCloseable {
 
   private <C, S, E> Decision<S, E> decide(
       EventQuery query, Decider<C, S, E> decider, C command, @Nullable UUID id) {
-    return new CommandHandler(
-            extensions.tags().complete(currentLog(), query), extensions.writer(), retries)
+    return commands(query)
+        .reportingTo(extensions.listeners().commands())
         .handle(query, decider, command, id);
+  }
+
+  private CommandHandler commands(EventQuery query) {
+    return new CommandHandler(
+        extensions.tags().complete(currentLog(), query), extensions.writer(), retries);
   }
 
   /**
@@ -359,11 +322,10 @@ public final class EventStore implements AutoCloseable {
    * now.
    */
   public <S, E> S state(Query query, Decider<?, S, E> decider) {
-    return decide(
-            query,
-            Decider.<Query, S, E>of(decider.initial(), (_, state) -> List.of(), decider::evolve),
-            query)
-        .state();
+    EventQuery boundary = boundaryOf(query);
+    Decider<Query, S, E> reader =
+        Decider.of(decider.initial(), (_, _) -> List.of(), decider::evolve);
+    return commands(boundary).handle(boundary, reader, query, null).state();
   }
 
   /**
@@ -456,6 +418,28 @@ public final class EventStore implements AutoCloseable {
   }
 
   /**
+   * Returns one page of a stream's events in their current form, with their times and metadata. The
+   * cost depends on the page's size, not on the stream's length.
+   *
+   * <pre>{@code
+   * HistoryPage latest = store.history("account-7", Paging.backward(20));
+   * }</pre>
+   */
+  public HistoryPage history(String stream, Paging paging) {
+    return new PastEvents(currentLog(), events).of(stream, paging);
+  }
+
+  /**
+   * Like {@link #history(String, Paging)}, for the events that a {@linkplain #decide(Query,
+   * Decider, Object) decision} would see.
+   */
+  public HistoryPage history(Query query, Paging paging) {
+    EventQuery boundary = boundaryOf(query);
+    return new PastEvents(extensions.tags().complete(currentLog(), boundary), events)
+        .of(boundary, paging);
+  }
+
+  /**
    * Creates a worker that runs process managers on the events of this store. The worker does
    * nothing until it is started.
    */
@@ -469,7 +453,7 @@ public final class EventStore implements AutoCloseable {
    */
   public <S, E> ProcessWorker<S, E> worker(ProcessDefinition<S, E> processes, InstantSource clock) {
     var worker = new ProcessWorker<>(processes, log, events, handler, clock);
-    extensions.processListeners().forEach(worker::reportingTo);
+    extensions.listeners().processes().forEach(worker::reportingTo);
     HandlerGroup group = extensions.handlers();
     if (group != null) {
       group.addProcess(worker);
@@ -484,15 +468,33 @@ public final class EventStore implements AutoCloseable {
    *     starts; 1 to 200 letters, digits, dots, hyphens and underscores
    */
   public HandlerBuilder handler(String name) {
-    HandlerGroup handlers = extensions.handlers();
-    if (handlers == null) {
-      throw new IllegalStateException(
-          "cannot run handler "
-              + name
-              + " on a store from withLog, whose log may end with a transaction:"
-              + " use the original store");
-    }
-    return handlers.handler(name, extensions.handlerListeners());
+    return extensions.groupFor("handler " + name).handler(name, extensions.listeners().handlers());
+  }
+
+  /**
+   * Begins the definition of a scheduled job, which runs on one instance for each period.
+   *
+   * @param name identifies the job's state in the log, with the rules of {@link #handler}
+   */
+  public JobBuilder job(String name, JobFunction function) {
+    return extensions
+        .groupFor("job " + name)
+        .job(name, function, extensions.clock(), extensions.listeners().jobs());
+  }
+
+  /**
+   * Lets time pass in a test. The clock moves from deadline to deadline, and stays at each until
+   * all projections, process managers, handlers and jobs on this store's log object are at rest.
+   * With a duration of zero, this method only waits for them. The log must use the same clock, and
+   * so must the store that starts the workers; see {@link #withClock} and {@link
+   * ManualClock#stamping}.
+   *
+   * @throws IllegalStateException if a worker stays stuck for three seconds, or the workers are
+   *     busy for two minutes at one time. The message has the cause, and the clock stays at that
+   *     time
+   */
+  public void passTime(ManualClock clock, Duration time) throws InterruptedException {
+    new TimeLapse(log, clock).pass(time);
   }
 
   /** Returns the underlying log, which exposes events as bytes. */
@@ -506,9 +508,9 @@ public final class EventStore implements AutoCloseable {
   }
 
   /**
-   * Closes the event handlers of this store and of all stores that share its log through the same
-   * call of {@link #over}. The log stays open, but no further handlers can be started. The audit of
-   * tags stops its work in the background.
+   * Closes the event handlers and jobs of this store and of all stores that share its log through
+   * the same call of {@link #over}. The log stays open, but no further handlers can be started. The
+   * audit of tags stops its work in the background.
    */
   public void closeHandlers() {
     HandlerGroup handlers = extensions.handlers();

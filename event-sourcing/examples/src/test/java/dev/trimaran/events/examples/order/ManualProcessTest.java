@@ -70,7 +70,9 @@ class ManualProcessTest {
   @Test
   void suspendsAnAccountOnlyForAnUnpaidInvoice() throws Exception {
     var clock = new ManualClock(Instant.parse("2026-01-01T00:00:00Z"));
-    var store = EventStore.over(new MemoryEventLog(clock), JsonEvents.of(Dunning.Event.class));
+    var store =
+        EventStore.over(new MemoryEventLog(clock), JsonEvents.of(Dunning.Event.class))
+            .withClock(clock);
     store.append(
         "invoices",
         ExpectedRevision.ANY,
@@ -78,14 +80,14 @@ class ManualProcessTest {
             new Dunning.Invoiced("1", "c1"),
             new Dunning.Invoiced("2", "c1"),
             new Dunning.Paid("1")));
-    clock.advance(Duration.ofDays(14));
+
     Decider<Dunning.Suspend, Integer, Dunning.Event> account =
         Decider.of(
             0,
             (command, state) -> List.of(new Dunning.Suspended(command.invoice())),
             (state, event) -> state);
-    try (var worker = store.worker(Dunning.dunning(account), clock)) {
-      while (worker.runOnce(Duration.ZERO)) {}
+    try (var _ = store.worker(Dunning.dunning(account)).start()) {
+      store.passTime(clock, Duration.ofDays(90));
     }
     assertThat(store.read("account-c1")).containsExactly(new Dunning.Suspended("2"));
   }

@@ -40,7 +40,8 @@ public final class CommandHandler {
   private final Mode mode;
 
   /** The fenced log is null unless the commands are those of a process manager. */
-  private record Mode(boolean savesAfterReads, @Nullable EventLog fenced) {}
+  private record Mode(
+      boolean savesAfterReads, @Nullable EventLog fenced, List<CommandListener> listeners) {}
 
   /** Creates a handler that does not use snapshots. */
   public CommandHandler(EventLog log, EventSerializer events, RetryPolicy retries) {
@@ -49,7 +50,7 @@ public final class CommandHandler {
 
   public CommandHandler(
       EventLog log, EventSerializer events, RetryPolicy retries, Snapshots snapshots) {
-    this(log, events, retries, new SnapshotStore(log, snapshots), new Mode(true, null));
+    this(log, events, retries, new SnapshotStore(log, snapshots), new Mode(true, null, List.of()));
   }
 
   private CommandHandler(
@@ -67,7 +68,8 @@ public final class CommandHandler {
 
   /** Returns a handler that saves a due snapshot only after a command has appended events. */
   public CommandHandler savingOnlyAfterWrites() {
-    return new CommandHandler(log, events, retries, snapshots, new Mode(false, mode.fenced()));
+    return new CommandHandler(
+        log, events, retries, snapshots, new Mode(false, mode.fenced(), mode.listeners()));
   }
 
   /**
@@ -79,7 +81,21 @@ public final class CommandHandler {
    */
   public CommandHandler forProcesses(EventLog fenced) {
     return new CommandHandler(
-        log, events, retries, snapshots, new Mode(mode.savesAfterReads(), fenced));
+        log,
+        events,
+        retries,
+        snapshots,
+        new Mode(mode.savesAfterReads(), fenced, mode.listeners()));
+  }
+
+  /** Returns a handler that reports each command to the given listeners. */
+  public CommandHandler reportingTo(List<CommandListener> listeners) {
+    return new CommandHandler(
+        log,
+        events,
+        retries,
+        snapshots,
+        new Mode(mode.savesAfterReads(), mode.fenced(), listeners));
   }
 
   private void saveAfterRead(Fold<?, ?> fold) {
@@ -138,19 +154,27 @@ public final class CommandHandler {
       Decider<C, S, E> decider,
       C command,
       @Nullable UUID id) {
+    var meter = new CommandMeter(mode.listeners(), command);
+    Fold<S, E> fold = fold(scope, decider);
     try (var turn = new CommandTurn(log, scope.read().selection())) {
-      return decide(scope, expected, decider, command, id, turn);
+      return decide(fold, expected, decider, command, id, turn, meter);
+    } catch (ConflictException | WrongExpectedRevisionException e) {
+      meter.ended(CommandReport.Outcome.CONFLICT);
+      throw e;
+    } finally {
+      meter.report(fold.eventsRead());
     }
   }
 
   private <C, S, E> StreamDecision<S, E> decide(
-      Scope scope,
+      Fold<S, E> fold,
       ExpectedRevision expected,
       Decider<C, S, E> decider,
       C command,
       @Nullable UUID id,
-      CommandTurn turn) {
-    Fold<S, E> fold = fold(scope, decider);
+      CommandTurn turn,
+      CommandMeter meter) {
+    Scope scope = fold.scope();
     UUID firstEventId = id == null ? null : EventIds.of(id, 0);
     for (int attempt = 1; attempt <= retries.attempts(); attempt++) {
       boolean isDuplicate = fold.catchUp(firstEventId);
@@ -160,12 +184,12 @@ public final class CommandHandler {
         isDuplicate = fold.catchUp(firstEventId);
       }
       if (isDuplicate) {
-        return unchanged(fold);
+        return unchanged(fold, meter, CommandReport.Outcome.REPEATED);
       }
       require(expected, scope, fold.last());
-      Decision<S, E> decision = tryDecide(fold, decider, command);
+      Decision<S, E> decision = tryDecide(fold, decider, command, meter);
       if (decision.events().isEmpty()) {
-        return unchanged(fold);
+        return unchanged(fold, meter, CommandReport.Outcome.UNCHANGED);
       }
       AppendResult result =
           Objects.requireNonNullElse(mode.fenced(), log)
@@ -173,18 +197,20 @@ public final class CommandHandler {
       if (id != null && isRepeated(result)) {
         // The log knows the command although the scope did not, for example after a deletion.
         fold.catchUp(firstEventId);
-        return unchanged(fold);
+        return unchanged(fold, meter, CommandReport.Outcome.REPEATED);
       }
       if (result instanceof AppendResult.Written(var revisions, long position, _)) {
+        meter.ended(CommandReport.Outcome.ACCEPTED);
         fold.saveSnapshotIfDue();
         return new StreamDecision<>(
             decision.events(), decision.state(), position, revisions.getLast());
       }
+      meter.conflicted();
       if (expected instanceof ExpectedRevision.Exactly
           || expected instanceof ExpectedRevision.NoStream) {
         // The other writer has won, unless it was sending the same command.
         if (fold.catchUp(firstEventId)) {
-          return unchanged(fold);
+          return unchanged(fold, meter, CommandReport.Outcome.REPEATED);
         }
         require(expected, scope, fold.last());
       }
@@ -197,7 +223,8 @@ public final class CommandHandler {
   }
 
   /** Evolves before the append, so that an event never reaches the log if evolve throws for it. */
-  private <C, S, E> Decision<S, E> tryDecide(Fold<S, E> fold, Decider<C, S, E> decider, C command) {
+  private <C, S, E> Decision<S, E> tryDecide(
+      Fold<S, E> fold, Decider<C, S, E> decider, C command, CommandMeter meter) {
     StateGuard guard = fold.guard();
     S state = fold.state();
     List<E> newEvents;
@@ -205,6 +232,8 @@ public final class CommandHandler {
       newEvents = decider.decide(command, state);
     } catch (RuntimeException rejection) {
       guard.check();
+      // A process manager wraps the exceptions of its deciders.
+      meter.deciderThrew(mode.fenced() == null ? rejection : rejection.getCause());
       // A stream that rejects every command, such as a closed account, needs a snapshot too.
       saveAfterRead(fold);
       throw rejection;
@@ -231,7 +260,9 @@ public final class CommandHandler {
     };
   }
 
-  private <S, E> StreamDecision<S, E> unchanged(Fold<S, E> fold) {
+  private <S, E> StreamDecision<S, E> unchanged(
+      Fold<S, E> fold, CommandMeter meter, CommandReport.Outcome outcome) {
+    meter.ended(outcome);
     saveAfterRead(fold);
     return new StreamDecision<>(List.of(), fold.state(), fold.position(), fold.last());
   }

@@ -200,6 +200,14 @@ final class Fold<S, E> {
     return new StateGuard(initial, state);
   }
 
+  Scope scope() {
+    return scope;
+  }
+
+  long eventsRead() {
+    return eventsRead;
+  }
+
   S state() {
     return state;
   }

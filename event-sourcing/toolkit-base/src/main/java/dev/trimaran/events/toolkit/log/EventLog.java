@@ -58,6 +58,9 @@ public interface EventLog extends AutoCloseable {
    * their metadata. Later events of the subject are stored as usual. A Trimaran store needs a
    * master key, and the caller must be an administrator.
    *
+   * <p>Each call then appends an event for {@code Projection.onForgotten}, even if the subject had
+   * no data. If the call fails, repeat it.
+   *
    * @return whether the subject had data that was not yet erased
    * @throws EventLogException if the log cannot erase data or the outcome is unknown
    */

@@ -1,5 +1,6 @@
 package dev.trimaran.events.toolkit.memory;
 
+import dev.trimaran.events.toolkit.log.EventLog;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -14,9 +15,18 @@ public final class ManualClock implements InstantSource {
     now = new AtomicReference<>(start);
   }
 
-  /** Advances the clock. */
+  /** Advances the clock in one jump. {@code EventStore.passTime} also stops at each deadline. */
   public void advance(Duration time) {
     now.updateAndGet(before -> before.plus(time));
+  }
+
+  /**
+   * Returns a view of an embedded or remote log, in which the events that are appended through the
+   * view have this clock's time. The other logs take a clock themselves. The view keeps each
+   * timestamp in memory, and the stored events keep their real time.
+   */
+  public EventLog stamping(EventLog log) {
+    return new StampedLog(log, this);
   }
 
   @Override

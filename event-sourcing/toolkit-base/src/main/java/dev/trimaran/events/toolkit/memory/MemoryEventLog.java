@@ -2,6 +2,7 @@ package dev.trimaran.events.toolkit.memory;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.reflect.TypeCaches;
+import dev.trimaran.events.toolkit.limits.ErasureNotices;
 import dev.trimaran.events.toolkit.limits.RequestLimits;
 import dev.trimaran.events.toolkit.limits.StreamMetadata;
 import dev.trimaran.events.toolkit.limits.SubjectMetadata;
@@ -149,6 +150,7 @@ public final class MemoryEventLog implements EventLog {
               .filter(event -> !event.stream().startsWith("$") && subject.equals(Subject.of(event)))
               .toList();
       found.forEach(event -> erase(event, subject));
+      ErasureNotices.append(this, subject);
       return !found.isEmpty();
     } finally {
       lock.unlock();

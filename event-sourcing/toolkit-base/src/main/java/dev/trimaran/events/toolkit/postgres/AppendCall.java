@@ -32,10 +32,19 @@ final class AppendCall {
   private static final long NOT_VIOLATED = -2;
   private static final String ARRAYS = ",?,?,?,?,?,?,?,?,?,?::uuid[],?,?,?,?,?";
 
+  /**
+   * The call's time in the server, which omits the commit. Nearly all of it is the wait for the
+   * lock.
+   */
+  private static final String SECONDS =
+      ", date_part('epoch', clock_timestamp() - statement_timestamp()) AS seconds";
+
   private final List<Append> appends;
   private final List<StreamAppend> writes = new ArrayList<>();
   private final List<ProposedEvent> events = new ArrayList<>();
   private final int[] offsets;
+  private final long beganNanos = System.nanoTime();
+  private long serverNanos = -1;
 
   AppendCall(List<Append> appends) {
     this.appends = appends;
@@ -70,9 +79,17 @@ final class AppendCall {
     String common = firstArguments(lockTimeout);
     String call = "SELECT " + schema.quoted();
     if (single) {
-      call += ".append_guarded" + common + "?,?,?,?,?,?,?,?,?,?)";
+      call += ".append_guarded" + common + "?,?,?,?,?,?,?,?,?,?)" + SECONDS;
     } else {
-      call += ".append_events" + common + independent + ARRAYS + ") WHERE " + mark.appendGuard();
+      call +=
+          ".append_events"
+              + common
+              + independent
+              + ARRAYS
+              + ")"
+              + SECONDS
+              + " WHERE "
+              + mark.appendGuard();
     }
     String sql = setIsolation ? "BEGIN ISOLATION LEVEL READ COMMITTED;" + call + ";COMMIT" : call;
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
@@ -90,6 +107,7 @@ final class AppendCall {
         if (result == null) {
           throw mark.explain(connection);
         }
+        readTime(row);
         return results(result);
       }
     }
@@ -98,7 +116,9 @@ final class AppendCall {
   /** Sends one append as one statement of the application's transaction. */
   AppendResult executeIn(TransactionLog log) throws SQLException {
     String sql =
-        "SELECT * FROM "
+        "SELECT *"
+            + SECONDS
+            + " FROM "
             + log.schema().quoted()
             + ".append_in_transaction"
             + firstArguments(log.lockTimeout())
@@ -111,6 +131,7 @@ final class AppendCall {
       statement.setLong(18, log.idleTimeout().toMillis());
       try (ResultSet row = statement.executeQuery()) {
         row.next();
+        readTime(row);
         String state = row.getString("error_state");
         if (state != null) {
           throw new SQLException(row.getString("error_message"), state);
@@ -126,6 +147,15 @@ final class AppendCall {
         return results(result).getFirst();
       }
     }
+  }
+
+  private void readTime(ResultSet row) throws SQLException {
+    serverNanos = Math.max(0, (long) (row.getDouble("seconds") * 1e9));
+  }
+
+  /** Returns how long the call has waited for the lock. If it has failed, all its time counts. */
+  long lockWaitNanos() {
+    return serverNanos < 0 ? System.nanoTime() - beganNanos : serverNanos;
   }
 
   private static String firstArguments(Duration lockTimeout) {

@@ -29,6 +29,7 @@ final class GroupCommit {
   private final Connections connections;
   private final Schema schema;
   private final HighWaterMark mark;
+  private final LockWaits lockWaits;
   private final Duration lockTimeout;
   private final Duration queueTimeout;
 
@@ -48,6 +49,11 @@ final class GroupCommit {
     final Append append;
     int events;
     long bytes;
+    final long beganNanos = System.nanoTime();
+
+    /** The wait behind earlier batches and for the lock. It is set before the outcome. */
+    long waitedNanos = -1;
+
     volatile @Nullable Outcome outcome;
 
     Request(Append append) {
@@ -71,8 +77,10 @@ final class GroupCommit {
       Connections connections,
       Schema schema,
       HighWaterMark mark,
+      LockWaits lockWaits,
       Duration lockTimeout,
       Duration timeout) {
+    this.lockWaits = lockWaits;
     this.connections = connections;
     this.schema = schema;
     this.mark = mark;
@@ -92,9 +100,14 @@ final class GroupCommit {
         leader = request;
       }
     }
-    awaitTurn(request);
-    if (request.outcome == null) {
-      lead(request);
+    try {
+      awaitTurn(request);
+      if (request.outcome == null) {
+        lead(request);
+      }
+    } finally {
+      lockWaits.report(
+          request.waitedNanos < 0 ? System.nanoTime() - request.beganNanos : request.waitedNanos);
     }
     return switch (Objects.requireNonNull(request.outcome)) {
       case Committed(AppendResult result) -> result;
@@ -185,11 +198,13 @@ final class GroupCommit {
   }
 
   private void commit(Connection connection, List<Request> batch) throws SQLException {
+    long sentNanos = System.nanoTime();
     try {
       var call = new AppendCall(batch.stream().map(request -> request.append).toList());
       List<AppendResult> results =
           call.execute(connection, schema, mark, lockTimeout, setIsolation);
       for (int i = 0; i < batch.size(); i++) {
+        batch.get(i).waitedNanos = sentNanos - batch.get(i).beganNanos + call.lockWaitNanos();
         batch.get(i).outcome = new Committed(results.get(i));
       }
     } catch (SQLException e) {

@@ -2,6 +2,7 @@ package dev.trimaran.events.toolkit.postgres;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.base.reflect.TypeCaches;
+import dev.trimaran.events.toolkit.limits.ErasureNotices;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.AppendResult;
 import dev.trimaran.events.toolkit.log.EventLog;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 
@@ -75,6 +77,7 @@ public final class PostgresEventLog implements EventLog {
   private final HighWaterMark mark;
   private final OwnTransactions transactions;
   private final Timestamps timestamps;
+  private final LockWaits lockWaits = new LockWaits();
   private final boolean isDisposable;
 
   /** The names of the log in its database, and of this instance. */
@@ -95,7 +98,7 @@ public final class PostgresEventLog implements EventLog {
     lockTimeout = builder.lockTimeout;
     timeout = builder.timeout;
     wakeups = new Wakeups(connections, schema, builder.pollInterval);
-    commits = new GroupCommit(connections, schema, mark, lockTimeout, timeout);
+    commits = new GroupCommit(connections, schema, mark, lockWaits, lockTimeout, timeout);
     reads = new SharedReads(connections, schema, mark, timeout);
     boolean createsSchema = builder.createSchema;
     connections.beforeFirstRequest(connection -> prepare(connection, createsSchema));
@@ -165,8 +168,18 @@ public final class PostgresEventLog implements EventLog {
         mark,
         transactions,
         timestamps,
+        lockWaits,
         lockTimeout,
         timeout);
+  }
+
+  /**
+   * Adds a listener that receives, on the appending thread, how long each append has waited for
+   * other writers. That includes this instance's earlier appends, and the fraction of a millisecond
+   * in which the server inserts the events, but not the commit.
+   */
+  public void reportLockWaitsTo(Consumer<Duration> listener) {
+    lockWaits.add(listener);
   }
 
   /**
@@ -285,11 +298,15 @@ public final class PostgresEventLog implements EventLog {
 
   private AppendResult appendAndStamp(Connection connection, Append append) throws SQLException {
     var call = new AppendCall(List.of(append));
-    return Connections.transaction(
-        connection,
-        same ->
-            timestamps.apply(
-                same, append, call.execute(same, schema, mark, lockTimeout, false).getFirst()));
+    try {
+      return Connections.transaction(
+          connection,
+          same ->
+              timestamps.apply(
+                  same, append, call.execute(same, schema, mark, lockTimeout, false).getFirst()));
+    } finally {
+      lockWaits.report(call.lockWaitNanos());
+    }
   }
 
   /** Returns whether later appends could still fulfill the expectation. */
@@ -324,7 +341,11 @@ public final class PostgresEventLog implements EventLog {
     var erasures = new Erasures(schema, lockTimeout);
     return joined()
         .map(view -> view.forget(subject))
-        .orElseGet(() -> erase(connection -> erasures.forget(connection, request, subject)));
+        .orElseGet(() -> {
+          boolean hadData = erase(connection -> erasures.forget(connection, request, subject));
+          ErasureNotices.append(this, subject);
+          return hadData;
+        });
   }
 
   @Override

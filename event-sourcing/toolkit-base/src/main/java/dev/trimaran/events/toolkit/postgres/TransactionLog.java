@@ -1,5 +1,6 @@
 package dev.trimaran.events.toolkit.postgres;
 
+import dev.trimaran.events.toolkit.limits.ErasureNotices;
 import dev.trimaran.events.toolkit.limits.RequestLimits;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.AppendResult;
@@ -24,6 +25,7 @@ record TransactionLog(
     HighWaterMark mark,
     OwnTransactions transactions,
     Timestamps timestamps,
+    LockWaits lockWaits,
     Duration lockTimeout,
     Duration idleTimeout)
     implements EventLog {
@@ -57,6 +59,8 @@ record TransactionLog(
       return timestamps.apply(connection, append, call.executeIn(this));
     } catch (SQLException e) {
       throw Failures.translate(LockTimeoutException.explain(e, connection, schema));
+    } finally {
+      lockWaits.report(call.lockWaitNanos());
     }
   }
 
@@ -71,8 +75,10 @@ record TransactionLog(
   @Override
   public boolean forget(String subject) {
     Restrictions.subject(subject);
-    return erase(
-        same -> new Erasures(schema, lockTimeout).forget(same, UUID.randomUUID(), subject));
+    boolean hadData =
+        erase(same -> new Erasures(schema, lockTimeout).forget(same, UUID.randomUUID(), subject));
+    ErasureNotices.append(this, subject);
+    return hadData;
   }
 
   @Override

@@ -28,19 +28,17 @@ import java.util.Objects;
  */
 public final class HandlerBuilder {
 
-  private static final Duration MIN_LEASE = Duration.ofMillis(100);
-
   private final HandlerGroup group;
   private final WorkerLog streams;
   private final List<HandlerListener> listeners;
   private final List<HandlerDefinition.Binding<?>> bindings = new ArrayList<>();
   private StartingPoint startingPoint = StartingPoint.UNSTATED;
   private int concurrency = 1;
-  private Backoff backoff =
-      new Backoff(Duration.ofMillis(100), Duration.ofSeconds(30), Integer.MAX_VALUE);
-  private Duration lease = ProcessDefinition.LEASE;
-  private Duration callTimeout = Timeouts.MAX;
-  private Duration closeTimeout = Duration.ofSeconds(20);
+  private final CallOptions options =
+      new CallOptions(
+          WorkerLog.Kind.HANDLER,
+          new Backoff(Duration.ofMillis(100), Duration.ofSeconds(30), Integer.MAX_VALUE),
+          Timeouts.MAX);
 
   HandlerBuilder(HandlerGroup group, WorkerLog streams, List<HandlerListener> listeners) {
     this.group = group;
@@ -106,7 +104,7 @@ public final class HandlerBuilder {
    * WorkerAdmin} or for the next failover or restart.
    */
   public HandlerBuilder retrying(Backoff policy) {
-    backoff = Objects.requireNonNull(policy, "policy");
+    options.retrying(policy);
     return this;
   }
 
@@ -115,10 +113,7 @@ public final class HandlerBuilder {
    * at least 100 ms. Use the same value on all instances. A call may take longer than the lease.
    */
   public HandlerBuilder lease(Duration duration) {
-    Checks.argument(
-        duration.compareTo(MIN_LEASE) >= 0,
-        "a handler's lease must be at least 100 ms, but is " + duration);
-    lease = Timeouts.clamp(duration);
+    options.lease(duration);
     return this;
   }
 
@@ -131,10 +126,7 @@ public final class HandlerBuilder {
    * runOnce}.
    */
   public HandlerBuilder callTimeout(Duration timeout) {
-    Checks.argument(
-        timeout.compareTo(Duration.ofMillis(1)) >= 0,
-        "the call timeout must be at least 1 ms, but is " + timeout);
-    callTimeout = Timeouts.clamp(timeout);
+    options.callTimeout(timeout);
     return this;
   }
 
@@ -143,8 +135,7 @@ public final class HandlerBuilder {
    * interrupted, and the next active instance continues from the checkpoint, as after a crash.
    */
   public HandlerBuilder closeTimeout(Duration timeout) {
-    Checks.argument(!timeout.isNegative(), "a handler's close timeout must not be negative");
-    closeTimeout = Timeouts.clamp(timeout);
+    options.closeTimeout(timeout);
     return this;
   }
 
@@ -171,20 +162,8 @@ public final class HandlerBuilder {
             .toList();
     Checks.argument(
         !types.isEmpty(), streams.label() + " handles no events: call on(...) before start()");
-    Backoff policy = backoff;
-    var settings =
-        new Settings(
-            Settings.Mode.OVERLAPPING,
-            types,
-            Versions.of(types, group.events::version),
-            lease.toMillis(),
-            callTimeout.toMillis(),
-            closeTimeout.toMillis(),
-            failed ->
-                failed == 0
-                    ? 0
-                    : policy.again(failed) ? policy.pause(failed).toMillis() : Settings.NEVER,
-            concurrency);
+    Settings settings =
+        options.settings(types, Versions.of(types, group.events::version), concurrency);
     return new HandlerDefinition(
         streams, group.events, List.copyOf(bindings), listeners, startingPoint, settings);
   }

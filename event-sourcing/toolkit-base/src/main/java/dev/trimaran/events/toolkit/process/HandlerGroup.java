@@ -4,6 +4,9 @@ import dev.trimaran.base.Checks;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.process.checkpoint.WorkerLog;
 import dev.trimaran.events.toolkit.serialization.EventSerializer;
+import dev.trimaran.events.toolkit.worker.RunningWorker;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -12,15 +15,17 @@ import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The running event handlers and process managers of one application instance. Each {@code
+ * The running event handlers, jobs and process managers of one application instance. Each {@code
  * EventStore} has a group, so applications call {@code EventStore.handler} instead of using this
  * class.
  */
 public final class HandlerGroup implements AutoCloseable {
 
+  private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(30);
+
   final EventLog log;
   final EventSerializer events;
-  private final Map<String, HandlerWorker> running = new ConcurrentHashMap<>();
+  private final Map<WorkerLog, RunningWorker> running = new ConcurrentHashMap<>();
   private volatile boolean closed;
 
   /** Weak, so that closed workers do not accumulate. A running worker's threads refer to it. */
@@ -38,16 +43,28 @@ public final class HandlerGroup implements AutoCloseable {
         this, new WorkerLog(log, WorkerLog.Kind.HANDLER, name), List.copyOf(listeners));
   }
 
-  void add(HandlerWorker worker) {
-    running.values().removeIf(HandlerWorker::hasEnded);
-    Checks.argument(
-        !closed, "cannot start handler " + worker.name() + ": the event store is closed");
-    Checks.argument(
-        running.putIfAbsent(worker.name(), worker) == null,
-        "a handler named "
-            + worker.name()
-            + " is already running on this EventStore, and only one of the two"
-            + " would receive events: choose another name");
+  /** Begins the definition of a job that reports to the given listeners. */
+  public JobBuilder job(
+      String name, JobFunction function, InstantSource clock, List<JobListener> listeners) {
+    return new JobBuilder(
+        this, new WorkerLog(log, WorkerLog.Kind.JOB, name), function, clock, listeners);
+  }
+
+  /** Runs a worker's start, and closes the worker if that fails. */
+  void start(WorkerLog streams, RunningWorker worker, Runnable start) {
+    running.values().removeIf(each -> each.runner().isClosed());
+    try {
+      Checks.argument(!closed, "cannot start " + streams.label() + ": the event store is closed");
+      Checks.argument(
+          running.putIfAbsent(streams, worker) == null,
+          "a %s named %s is already running on this EventStore, and only one of the two would be called: choose another name"
+              .formatted(streams.kind().word, streams.name()));
+      start.run();
+    } catch (RuntimeException e) {
+      worker.runner().close(false);
+      throw e;
+    }
+    worker.runner().awaitJoined(JOIN_TIMEOUT);
   }
 
   /** Registers a worker for {@link #closeProcesses}. */
@@ -66,12 +83,12 @@ public final class HandlerGroup implements AutoCloseable {
     workers.stream().filter(ProcessWorker::isStarted).forEach(ProcessWorker::close);
   }
 
-  /** Closes all handlers, but not the log. */
+  /** Closes all handlers and jobs, but not the log. */
   @Override
   public void close() {
     closed = true;
-    List<HandlerWorker> workers = List.copyOf(running.values());
-    workers.forEach(HandlerWorker::beginClose);
-    workers.forEach(HandlerWorker::close);
+    List<RunningWorker> workers = List.copyOf(running.values());
+    workers.forEach(RunningWorker::beginClose);
+    workers.forEach(RunningWorker::close);
   }
 }

@@ -29,7 +29,7 @@ import java.util.function.Supplier;
  * streams continue. Calls for two different streams can therefore overlap.
  */
 public final class HandlerWorker implements AutoCloseable {
-  private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(30);
+
   private static final long STANDBY_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   private final HandlerDefinition definition;
@@ -40,7 +40,8 @@ public final class HandlerWorker implements AutoCloseable {
     this.running =
         new RunningWorker(
             definition.streams().log(),
-            restored -> new HandlerAdapter(definition, WorkerClock.SYSTEM, restored).newWorker());
+            restored -> new HandlerAdapter(definition, WorkerClock.SYSTEM, restored).newWorker(),
+            this::failure);
   }
 
   private HandlerAdapter adapter() {
@@ -48,15 +49,13 @@ public final class HandlerWorker implements AutoCloseable {
   }
 
   HandlerWorker start(HandlerGroup group) {
-    group.add(this);
-    try {
-      adapter().lease.prepare();
-      running.start(restored -> {});
-    } catch (RuntimeException e) {
-      running.runner().close(false);
-      throw e;
-    }
-    running.runner().awaitJoined(JOIN_TIMEOUT);
+    group.start(
+        definition.streams(),
+        running,
+        () -> {
+          adapter().lease.prepare();
+          running.start(_ -> {});
+        });
     return this;
   }
 
@@ -154,13 +153,5 @@ public final class HandlerWorker implements AutoCloseable {
   @Override
   public void close() {
     running.close();
-  }
-
-  void beginClose() {
-    running.beginClose();
-  }
-
-  boolean hasEnded() {
-    return running.runner().isClosed();
   }
 }

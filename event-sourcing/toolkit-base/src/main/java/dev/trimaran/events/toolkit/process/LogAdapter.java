@@ -15,12 +15,15 @@ import dev.trimaran.events.toolkit.worker.core.Result;
 import dev.trimaran.events.toolkit.worker.core.Settings;
 import java.lang.System.Logger.Level;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The adapter of an event handler or a process manager, whose lease is stored in the log. */
+/**
+ * The adapter of an event handler, a process manager or a job, whose lease is stored in the log.
+ */
 abstract class LogAdapter implements Adapter {
   final WorkerLog streams;
   final WorkerLease lease;
@@ -29,6 +32,7 @@ abstract class LogAdapter implements Adapter {
   private final List<? extends ProcessListener> listeners;
   private final DueTimes dueTimes = new DueTimes();
   private LagMeter meter;
+  private volatile @Nullable Worker worker;
 
   LogAdapter(
       WorkerLog streams,
@@ -48,7 +52,14 @@ abstract class LogAdapter implements Adapter {
   abstract LogSession newSession();
 
   Worker newWorker() {
-    return new Worker(this, clock, ConcurrentHashMap.newKeySet());
+    var created = new Worker(this, clock, ConcurrentHashMap.newKeySet());
+    worker = created;
+    return created;
+  }
+
+  /** Runs a call's report in turn with the worker's notices. */
+  void post(Runnable report) {
+    Objects.requireNonNull(worker).post(report);
   }
 
   /** Measures the lag from the state of the active instance, or else from the checkpoint. */
@@ -111,6 +122,8 @@ abstract class LogAdapter implements Adapter {
     } else if (notice instanceof Notice.Ended) {
       meter = new LagMeter(log(), clock);
       notifyListeners(listener -> listener.ended(name));
+    } else if (notice instanceof Notice.FromCall(Runnable report)) {
+      report.run();
     }
   }
 
@@ -120,7 +133,11 @@ abstract class LogAdapter implements Adapter {
   }
 
   void notifyListeners(Consumer<ProcessListener> call) {
-    for (ProcessListener listener : listeners) {
+    notifyEach(listeners, call);
+  }
+
+  <L> void notifyEach(List<? extends L> all, Consumer<L> call) {
+    for (L listener : all) {
       try {
         call.accept(listener);
       } catch (RuntimeException | Error e) {

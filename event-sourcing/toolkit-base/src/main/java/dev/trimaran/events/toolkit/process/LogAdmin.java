@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** Controls the event handlers or the process managers of a log. */
+/** Controls the workers of one kind whose checkpoints are in the log. */
 record LogAdmin(EventLog log, WorkerLog.Kind kind, DueTimes dueTimes) implements WorkerAdmin {
 
   LogAdmin(EventLog log, WorkerLog.Kind kind) {
@@ -33,7 +33,7 @@ record LogAdmin(EventLog log, WorkerLog.Kind kind, DueTimes dueTimes) implements
     return WorkerLog.names(log, kind).stream().flatMap(name -> find(name).stream());
   }
 
-  private StoredWorker get(String name) {
+  StoredWorker get(String name) {
     return find(name)
         .orElseThrow(() ->
             new IllegalArgumentException(

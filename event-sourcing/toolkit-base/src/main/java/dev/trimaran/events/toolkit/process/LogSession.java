@@ -78,7 +78,7 @@ abstract class LogSession implements Adapter.CallingSession {
     previous = claimed;
     Read all = Read.matching(streams.inputs(types));
     // A deadline fires because an event is absent, which a lagging node cannot prove.
-    request = streams.kind() == WorkerLog.Kind.PROCESS ? all.upToDate() : all;
+    request = streams.kind().hasDeadlines() ? all.upToDate() : all;
     reader = new HistoryReader(streams.log(), request, null);
   }
 
@@ -323,14 +323,14 @@ abstract class LogSession implements Adapter.CallingSession {
       WorkerLog.State state,
       List<HungCall> hung,
       ProcessProgress.Evidence evidence) {
-    WorkerLog.State own = streams.kind() == WorkerLog.Kind.PROCESS ? state : WorkerLog.State.EMPTY;
+    WorkerLog.State own = streams.kind().hasDeadlines() ? state : WorkerLog.State.EMPTY;
     Map<String, String> inputs = new TreeMap<>();
     checkpoint.backlogs().stream()
         .filter(each -> !each.input().isEmpty())
         .forEach(each -> inputs.put(each.key(), each.input()));
     Coverage coverage = toStore(checkpoint.coverage(), checkpoint.waiting());
     List<StoredBacklog> processes =
-        streams.kind() == WorkerLog.Kind.PROCESS ? checkpoint.backlogs() : List.of();
+        streams.kind().hasDeadlines() ? checkpoint.backlogs() : List.of();
     var details =
         new ProcessProgress.Details(
             types,
@@ -342,7 +342,7 @@ abstract class LogSession implements Adapter.CallingSession {
             hung,
             evidence,
             Deployment.of(versions, checkpoint, coverage, processes, settled(processes)),
-            streams.kind() == WorkerLog.Kind.PROCESS ? checkpoint.overdue() : null);
+            streams.kind().hasDeadlines() ? checkpoint.overdue() : null);
     return new ProcessProgress(
         owner,
         checkpoint.coverage().position(),

@@ -1,6 +1,7 @@
 package dev.trimaran.events.toolkit.process;
 
 import dev.trimaran.events.toolkit.decider.Decider;
+import dev.trimaran.events.toolkit.decider.ExceptionOrigin;
 import dev.trimaran.events.toolkit.worker.CallMonitor;
 import java.util.List;
 import java.util.Objects;

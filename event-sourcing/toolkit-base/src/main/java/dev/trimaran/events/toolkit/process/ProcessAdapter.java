@@ -27,12 +27,10 @@ import dev.trimaran.events.toolkit.worker.core.WorkerInput;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Runs a process manager on a {@link Worker}. Its keys are the IDs of the processes. */
 final class ProcessAdapter<S, E> extends LogAdapter {
@@ -80,7 +78,6 @@ final class ProcessAdapter<S, E> extends LogAdapter {
   private final ProcessValues json;
   private final ProcessReports reports;
   private final List<Class<?>> withoutSubject;
-  private volatile @Nullable Worker worker;
 
   ProcessAdapter(Setup<S, E> setup, WorkerClock clock, long restoredEvents) {
     super(
@@ -95,9 +92,7 @@ final class ProcessAdapter<S, E> extends LogAdapter {
     this.json = definition.json(setup.events().valueMapper());
     this.reports =
         new ProcessReports(
-            definition.name(),
-            call -> Objects.requireNonNull(worker).post(() -> notifyListeners(call)),
-            setup.listeners());
+            definition.name(), call -> post(() -> notifyListeners(call)), setup.listeners());
     this.withoutSubject = definition.classesWithoutSubject(json);
     if (settings().types().stream().anyMatch(setup.events().subjectTypes()::contains)) {
       requireSubjects();
@@ -128,13 +123,6 @@ final class ProcessAdapter<S, E> extends LogAdapter {
   }
 
   @Override
-  Worker newWorker() {
-    Worker created = super.newWorker();
-    worker = created;
-    return created;
-  }
-
-  @Override
   LogSession newSession() {
     return new Steps();
   }
@@ -144,8 +132,6 @@ final class ProcessAdapter<S, E> extends LogAdapter {
     super.report(notice);
     if (notice instanceof Notice.KeyStuck failed) {
       Stuck.explained(List.of(failed.backlog())).forEach(setup.onStuck());
-    } else if (notice instanceof Notice.FromCall(Runnable report)) {
-      report.run();
     }
   }
 

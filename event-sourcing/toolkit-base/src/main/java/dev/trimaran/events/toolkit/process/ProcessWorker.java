@@ -80,7 +80,9 @@ public final class ProcessWorker<S, E> implements AutoCloseable {
     WorkerClock clocks = WorkerClock.following(clock, hasThreads::get);
     running =
         new RunningWorker(
-            log, restored -> new ProcessAdapter<>(setup, clocks, restored).newWorker());
+            log,
+            restored -> new ProcessAdapter<>(setup, clocks, restored).newWorker(),
+            this::failure);
   }
 
   /**

@@ -86,6 +86,9 @@ record StoredWorker(
     if (nowUs < saved.nextUs()) {
       return Optional.of(measure(clock, saved.count(), saved.earliestUs()));
     }
+    if (streams.kind() == WorkerLog.Kind.JOB) {
+      return Optional.of(measure(clock, saved.earliestUs() <= nowUs ? 1 : 0, saved.earliestUs()));
+    }
     boolean awaitsSave =
         isLeased() && details.overdue() != null && nowUs - SAVE_DELAY_US < saved.nextUs();
     try {
@@ -119,7 +122,7 @@ record StoredWorker(
   }
 
   List<PendingDeadline> deadlines(Instant dueBy, int limit) {
-    if (streams.kind() == WorkerLog.Kind.HANDLER) {
+    if (streams.kind() != WorkerLog.Kind.PROCESS) {
       return List.of();
     }
     Set<String> keys = stuck().stream().map(StoredBacklog::key).collect(Collectors.toSet());

@@ -35,6 +35,11 @@ public interface WorkerAdmin {
     return new LogAdmin(log, WorkerLog.Kind.PROCESS);
   }
 
+  /** Returns an instance for the scheduled jobs of a log. */
+  static JobAdmin jobs(EventLog log) {
+    return new StoredJobs(new LogAdmin(log, WorkerLog.Kind.JOB));
+  }
+
   /** Returns the status of every worker that has a checkpoint, ordered by name. */
   List<WorkerStatus> list();
 

@@ -25,6 +25,9 @@
  * the same kind of lease. It has no state and records no steps: it calls code with a side effect,
  * at least once for each event.
  *
+ * <p>A {@linkplain dev.trimaran.events.toolkit.process.JobBuilder scheduled job} also runs under
+ * such a lease. Its only deadline is its next planned time.
+ *
  * <p>{@link dev.trimaran.events.toolkit.process.WorkerAdmin} inspects, retries and resets the
  * workers of every kind.
  *

@@ -6,8 +6,6 @@ import java.sql.SQLRecoverableException;
 import java.sql.SQLTransientException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Set;
@@ -244,16 +242,6 @@ enum Dialect {
   private static int sqliteCode(SQLException failure) {
     boolean isSqlite = failure.getClass().getName().startsWith("org.sqlite.");
     return isSqlite ? failure.getErrorCode() & 0xff : 0;
-  }
-
-  /** Converts a value to one that the driver accepts. */
-  Object argument(Object value) {
-    if (value instanceof Enum<?> constant) {
-      return constant.name();
-    }
-    return this == POSTGRESQL && value instanceof Instant instant
-        ? instant.atOffset(ZoneOffset.UTC)
-        : value;
   }
 
   static void execute(Connection db, String sql) throws SQLException {

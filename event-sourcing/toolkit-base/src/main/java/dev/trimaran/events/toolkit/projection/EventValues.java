@@ -1,6 +1,9 @@
 package dev.trimaran.events.toolkit.projection;
 
 import dev.trimaran.events.toolkit.context.Metadata;
+import dev.trimaran.events.toolkit.limits.ErasureNotices;
+import dev.trimaran.events.toolkit.limits.StreamMetadata;
+import dev.trimaran.events.toolkit.limits.SubjectMetadata;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +48,10 @@ final class EventValues {
       case "$revision" -> event.revision();
       case "$position" -> event.position();
       case "$id" -> event.id().toString();
+      case "$subject" ->
+          type.equals(ErasureNotices.TYPE)
+              ? ErasureNotices.subjectOf(event)
+              : value(StreamMetadata.parse(event.event().metadata()).path(SubjectMetadata.SUBJECT));
       case "$type" -> type;
       case "$created" -> event.created().toString();
       default -> {

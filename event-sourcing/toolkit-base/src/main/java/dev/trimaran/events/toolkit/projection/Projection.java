@@ -2,6 +2,7 @@ package dev.trimaran.events.toolkit.projection;
 
 import dev.trimaran.base.Checks;
 import dev.trimaran.events.toolkit.context.Metadata;
+import dev.trimaran.events.toolkit.limits.ErasureNotices;
 import dev.trimaran.events.toolkit.log.EventQuery;
 import dev.trimaran.events.toolkit.log.RecordedEvent;
 import dev.trimaran.events.toolkit.log.Timeouts;
@@ -160,6 +161,28 @@ public final class Projection {
     Map<String, Handler<RecordedEvent>> updated = new LinkedHashMap<>(types);
     updated.put(type, handler);
     return new Projection(name, version, schema, classes, updated, sql, callTimeout, declared);
+  }
+
+  /**
+   * Sets the handler for erasures, which receives the subject of each call of {@code forget}. It
+   * runs in order with the events, so also after a downtime and in a rebuild. A rebuild receives
+   * the erased events without their data, so the handler should leave the rows as they would be
+   * then.
+   *
+   * <pre>{@code
+   * .onForgotten((customer, db) -> db.update("DELETE FROM {addresses} WHERE customer = ?", customer))
+   * }</pre>
+   *
+   * <p>An erasure concerns all streams, so such a projection cannot have several partitions. On a
+   * Trimaran store, its user must be allowed to read the stream {@code handler::erasures}.
+   */
+  public Projection onForgotten(Handler<String> handler) {
+    return onType(
+        ErasureNotices.TYPE, (notice, db) -> handler.on(ErasureNotices.subjectOf(notice), db));
+  }
+
+  boolean followsErasures() {
+    return types.containsKey(ErasureNotices.TYPE);
   }
 
   /**

@@ -41,7 +41,8 @@ final class ProjectionRun implements RunningProjection {
   /** See {@link RunningWorker} for the factory's argument. */
   ProjectionRun(EventLog log, LongFunction<ProjectionAdapter> factory) {
     running =
-        new RunningWorker(log, restored -> factory.apply(restored).newWorker(WorkerClock.SYSTEM));
+        new RunningWorker(
+            log, restored -> factory.apply(restored).newWorker(WorkerClock.SYSTEM), this::failure);
   }
 
   private ProjectionAdapter adapter() {

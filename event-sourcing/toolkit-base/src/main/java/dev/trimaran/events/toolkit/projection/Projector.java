@@ -174,7 +174,8 @@ public final class Projector {
    */
   public RunningProjection async(Projection projection, int workers) {
     checkRules(projection);
-    return reporting(projection, owned(validate(projection), validate(workers)).start());
+    return reporting(
+        projection, owned(validate(projection), validate(projection, workers)).start());
   }
 
   /**
@@ -299,7 +300,7 @@ public final class Projector {
       var resumption = new Resumption(context, generations, projection);
       boolean wasStopped = resumption.stop() != null;
       new Rebuild(context, clock, generations, validate(projection), watcher)
-          .run(validate(workers));
+          .run(validate(projection, workers));
       if (wasStopped) {
         resumption.run(); // The new tables end where the old tables have ended.
         Quarantined stop = resumption.stop();
@@ -321,7 +322,13 @@ public final class Projector {
     return projection;
   }
 
-  private static int validate(int workers) {
+  private static int validate(Projection projection, int workers) {
+    Checks.argument(
+        workers <= 1 || !projection.followsErasures(),
+        "projection "
+            + projection.name()
+            + " handles erasures, which must keep their order with the events of all streams: use 1 worker instead of "
+            + workers);
     Checks.argument(
         workers >= 1 && workers <= Partition.MAX_PARTITIONS,
         "the number of workers must be between 1 and " + Partition.MAX_PARTITIONS);

@@ -10,10 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.OptionalDouble;
-import java.util.OptionalInt;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,6 +90,12 @@ public final class ReadModel {
   /**
    * Executes an INSERT, UPDATE or DELETE statement. The statement is batched and sent to the
    * database later, but always before the next query.
+   *
+   * <p>Besides the types of JDBC, a value can be an {@code Instant} or a {@code ZonedDateTime} for
+   * a timestamp with a time zone, a {@code Duration} or a {@code Period} for an interval, or a
+   * {@code Year} or a {@code BigInteger} for a number. Enums, {@code YearMonth}, {@code MonthDay},
+   * {@code ZoneId}, {@code Currency}, {@code Locale} and {@code URI} are bound as text. SQLite
+   * stores all these types as text.
    *
    * @param values the values for the {@code ?} placeholders; an {@code Optional} is bound as its
    *     value, or as NULL if it is empty
@@ -271,19 +273,7 @@ public final class ReadModel {
 
   private void bind(PreparedStatement statement, @Nullable Object[] values) throws SQLException {
     for (int i = 0; i < values.length; i++) {
-      Object value = unwrap(values[i]);
-      statement.setObject(i + 1, value == null ? null : dialect.argument(value));
+      Arguments.bind(statement, i + 1, values[i], dialect);
     }
-  }
-
-  /** Unwraps an {@code Optional}, returning null if it is empty. */
-  private static @Nullable Object unwrap(@Nullable Object value) {
-    return switch (value) {
-      case Optional<?> optional -> unwrap(optional.orElse(null));
-      case OptionalInt optional -> optional.isPresent() ? optional.getAsInt() : null;
-      case OptionalLong optional -> optional.isPresent() ? optional.getAsLong() : null;
-      case OptionalDouble optional -> optional.isPresent() ? optional.getAsDouble() : null;
-      case null, default -> value;
-    };
   }
 }

@@ -42,6 +42,10 @@ import org.jspecify.annotations.Nullable;
  * fields, and no erased events. A file without either line gets the stored form, and does not start
  * if one of its types was renamed, changed or removed.
  *
+ * <p>The statements under {@code -- on $forgotten} run for each erasure, as {@link
+ * Projection#onForgotten} describes. {@code :$subject} is the erased subject there, and the event's
+ * subject in other rules.
+ *
  * <p>The line {@code -- allow hidden rows} stands for {@link Projection#allowHiddenRows}, and
  * {@code -- independent streams} for {@link Projection#independentStreams}.
  *
@@ -108,6 +112,12 @@ public final class SqlProjection {
   private static final Pattern TRANSACTION_CONTROL =
       SqlText.pattern("(?:BEGIN|START\\s+TRANSACTION|COMMIT|END|ROLLBACK(?!\\s+TO))\\b");
 
+  /** The rule for erasures. No query returns an event whose type starts with a dollar sign. */
+  static final String FORGOTTEN = "$forgotten";
+
+  private static final List<String> ERASURE_PARAMETERS =
+      List.of("$subject", "$created", "$position", "$id");
+
   private SqlProjection() {}
 
   /** A statement with {@code ?} placeholders, and the parameter name for each placeholder. */
@@ -157,9 +167,14 @@ public final class SqlProjection {
             .version(parseVersion(header.getOrDefault("version", "1")))
             .schema(schema(sections.removeFirst().sql()));
     Map<String, Handler<EventValues>> handlers = new LinkedHashMap<>();
-    byType(sections)
-        .forEach(
-            (type, statements) -> handlers.put(type, (values, db) -> run(statements, values, db)));
+    Map<String, List<Statement>> rules = byType(sections);
+    List<Statement> erasure = rules.remove(FORGOTTEN);
+    if (erasure != null) {
+      erasure.forEach(SqlProjection::checkErasureStatement);
+      projection = projection.onForgotten((_, db) -> run(erasure, new EventValues(db.event()), db));
+    }
+    rules.forEach(
+        (type, statements) -> handlers.put(type, (values, db) -> run(statements, values, db)));
     if (hasLine(script, HIDDEN_ROWS)) {
       projection = projection.allowHiddenRows();
     }
@@ -312,6 +327,17 @@ is an ordinary comment, start it with a different word\
       }
     }
     return byType;
+  }
+
+  /** A field would be NULL, so the statement would erase nothing. */
+  private static void checkErasureStatement(Statement statement) {
+    for (String name : statement.names()) {
+      if (!ERASURE_PARAMETERS.contains(name)) {
+        throw new ProjectionException(
+            ":%s has no value under '-- on %s', because an erasure has no fields: use :$subject"
+                .formatted(name, FORGOTTEN));
+      }
+    }
   }
 
   private static void checkHandlerStatement(String sql) {

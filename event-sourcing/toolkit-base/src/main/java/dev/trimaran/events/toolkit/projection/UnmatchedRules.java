@@ -33,6 +33,10 @@ final class UnmatchedRules {
       if (projection.sql().text().contains('"' + type + '"')) {
         continue;
       }
+      if (type.matches("\\$.*|forg[eo]t.*")) {
+        throw rejected(
+            projection, type, "for erasures, write '-- on " + SqlProjection.FORGOTTEN + "'");
+      }
       for (String other : others) {
         if (!followed.contains(other) && isTypo(type, other) && !differInDigits(type, other)) {
           throw rejected(projection, type, "write '-- on " + other + "'");

@@ -121,4 +121,9 @@ public final class CurrentForms {
   public List<String> types() {
     return List.copyOf(events.types().names());
   }
+
+  /** Returns the current name of a stored type. */
+  public String name(String stored) {
+    return events.upcasters().currentName(stored);
+  }
 }

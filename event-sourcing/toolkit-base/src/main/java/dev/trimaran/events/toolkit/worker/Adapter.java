@@ -7,6 +7,7 @@ import dev.trimaran.events.toolkit.worker.core.Notice;
 import dev.trimaran.events.toolkit.worker.core.Result;
 import dev.trimaran.events.toolkit.worker.core.Settings;
 import dev.trimaran.events.toolkit.worker.core.Task;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,10 @@ public interface Adapter {
   @Nullable Session claim() throws Exception;
 
   void release() throws Exception;
+
+  default void await(long position, Duration timeout) throws InterruptedException {
+    log().awaitBeyond(position - 1, timeout);
+  }
 
   /** Deletes the data that is stored outside the log, if a test has reset the log. */
   default void discardStaleData() {}

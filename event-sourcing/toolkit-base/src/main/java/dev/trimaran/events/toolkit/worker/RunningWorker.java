@@ -5,12 +5,16 @@ import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.reset.EventStoreResets;
 import dev.trimaran.events.toolkit.worker.core.WorkerInput;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +24,11 @@ import org.jspecify.annotations.Nullable;
 public final class RunningWorker {
   private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(30);
 
+  /** The workers that have not been closed, for {@link TimeLapse}. Guarded by itself. */
+  private static final Set<RunningWorker> OPEN = Collections.newSetFromMap(new WeakHashMap<>());
+
   private final EventLog log;
+  private final Supplier<Optional<? extends Throwable>> failure;
   private final LongFunction<Worker> factory;
   private final Lock lock = new ReentrantLock();
   private volatile long resetNumber = EventStoreResets.count();
@@ -33,11 +41,27 @@ public final class RunningWorker {
    * Creates a worker without threads.
    *
    * @param factory creates the worker, given the number of events that the latest reset has kept
+   * @param failure returns the failure as the application sees it
    */
-  public RunningWorker(EventLog log, LongFunction<Worker> factory) {
+  public RunningWorker(
+      EventLog log, LongFunction<Worker> factory, Supplier<Optional<? extends Throwable>> failure) {
+    this.failure = failure;
     this.log = log;
     this.factory = factory;
     this.runner = new WorkerRunner(factory.apply(latestReset().awaitEvents()));
+    synchronized (OPEN) {
+      OPEN.add(this);
+    }
+  }
+
+  static List<RunningWorker> of(EventLog log) {
+    synchronized (OPEN) {
+      return OPEN.stream().filter(each -> each.log.equals(log)).toList();
+    }
+  }
+
+  Optional<? extends Throwable> failure() {
+    return failure.get();
   }
 
   private EventStoreResets.Reset latestReset() {
@@ -111,6 +135,9 @@ public final class RunningWorker {
 
   /** Prevents further calls, without waiting for the calls that are running. */
   public void beginClose() {
+    synchronized (OPEN) {
+      OPEN.remove(this);
+    }
     lock.lock();
     try {
       isClosed = true;

@@ -91,6 +91,10 @@ public final class Worker {
     return adapter;
   }
 
+  WorkerClock clock() {
+    return clock;
+  }
+
   /** Reads the core's state. */
   public <T extends @Nullable Object> T query(Function<WorkerCore, T> query) {
     lock.lock();
@@ -338,7 +342,9 @@ public final class Worker {
         }
         case Task.Await(long position, long timeoutMs) -> {
           long waitMs = Math.min(timeoutMs, maxWaitMs);
-          var _ = waitMs > 0 && adapter.log().awaitBeyond(position - 1, Duration.ofMillis(waitMs));
+          if (waitMs > 0) {
+            adapter.await(position, Duration.ofMillis(waitMs));
+          }
           yield Result.OK;
         }
         case Task.Poll(boolean readsRequests) -> session().poll(readsRequests);

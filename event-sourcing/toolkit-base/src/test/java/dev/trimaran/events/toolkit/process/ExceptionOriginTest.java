@@ -2,6 +2,7 @@ package dev.trimaran.events.toolkit.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimaran.events.toolkit.decider.ExceptionOrigin;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -42,4 +42,8 @@ public final class LogWorkers {
             definition, store.log(), store.events(), commands, List.of(listener), stuck -> {});
     return new ProcessAdapter<>(setup, clock, 0).newWorker();
   }
+
+  public static Worker of(JobBuilder job, WorkerClock clock) {
+    return new JobAdapter(job.definition(), clock, 0).newWorker();
+  }
 }

@@ -55,6 +55,7 @@ final class Operator {
     return switch (kind) {
       case HANDLER -> WorkerAdmin.handlers(world.log.direct);
       case PROCESS -> WorkerAdmin.processes(world.log.direct);
+      case JOB -> WorkerAdmin.jobs(world.log.direct);
       case PROJECTION -> Projector.admin(world.database.viewOf(null));
     };
   }

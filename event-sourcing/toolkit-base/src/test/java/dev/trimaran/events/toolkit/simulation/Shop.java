@@ -58,7 +58,8 @@ final class Shop {
   enum Kind {
     HANDLER,
     PROCESS,
-    PROJECTION
+    PROJECTION,
+    JOB
   }
 
   private Shop() {}
@@ -101,6 +102,8 @@ final class Shop {
                 }));
         yield LogWorkers.of(handler, instance.clock);
       }
+      case JOB ->
+          LogWorkers.of(world.jobs.define(EventStore.over(log, events), instance), instance.clock);
       case PROCESS -> {
         var billing = new Billing(instance, world);
         var definition =

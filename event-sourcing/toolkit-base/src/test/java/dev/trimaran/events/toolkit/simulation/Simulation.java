@@ -36,6 +36,7 @@ final class Simulation implements AutoCloseable {
   final CommandOracle commands = new CommandOracle(this);
   final ParallelOracle parallel = new ParallelOracle(this);
   final List<Shop.Kind> kinds = new ArrayList<>(List.of(Shop.Kind.HANDLER, Shop.Kind.PROCESS));
+  final JobOracle jobs;
   final Release latest;
   final Duration callTimeout;
   final int partitions;
@@ -109,6 +110,7 @@ final class Simulation implements AutoCloseable {
       kinds.add(Shop.Kind.PROJECTION);
     }
     hasIndependentStreams = random.nextInt(4) == 0;
+    jobs = new JobOracle(this, seed % 2 == 0);
   }
 
   void require(boolean condition, String violation) {
@@ -178,6 +180,26 @@ final class Simulation implements AutoCloseable {
 
   /** Returns the violations. */
   List<String> run() throws SQLException {
+    runFaults();
+    recover();
+    if (maxConcurrency > 1 && random.nextInt(6) == 0) {
+      parallel.probe();
+      recover();
+    }
+    check();
+    return report();
+  }
+
+  /** Like {@link #run}, but the only worker is a job, which never becomes idle. */
+  List<String> runJob() {
+    kinds.clear();
+    kinds.add(Shop.Kind.JOB);
+    runFaults();
+    jobs.recoverAndCheck();
+    return report();
+  }
+
+  private void runFaults() {
     for (Shop.Kind kind : kinds) {
       for (int i = 2 + random.nextInt(2); i > 0; i--) {
         instances.add(new Instance(this, kind, Release.FIRST));
@@ -185,12 +207,9 @@ final class Simulation implements AutoCloseable {
     }
     runFor(FAULTS_MS);
     isFaulty = false;
-    recover();
-    if (maxConcurrency > 1 && random.nextInt(6) == 0) {
-      parallel.probe();
-      recover();
-    }
-    check();
+  }
+
+  private List<String> report() {
     List<String> report = new ArrayList<>(violations);
     if (!report.isEmpty()) {
       report.add("under " + faults + (isGuarded ? " with" : " without") + " a guard");
@@ -356,6 +375,10 @@ final class Simulation implements AutoCloseable {
       for (int i = random.nextInt(2 * lost); i > 0; i--) {
         customers.write();
       }
+    }
+    if (kinds.contains(Shop.Kind.JOB)) {
+      jobs.operate();
+      return;
     }
     if (random.nextInt(25) == 0) {
       operator.followReports();

@@ -17,6 +17,7 @@ import dev.trimaran.events.client.log.TruncateStreamResponse;
 import dev.trimaran.events.client.subjects.ForgetReq;
 import dev.trimaran.events.client.subjects.ForgetResp;
 import dev.trimaran.events.client.subjects.SubjectsGrpc;
+import dev.trimaran.events.toolkit.limits.ErasureNotices;
 import dev.trimaran.events.toolkit.limits.SubjectMetadata;
 import dev.trimaran.events.toolkit.log.Append;
 import dev.trimaran.events.toolkit.log.AppendResult;
@@ -238,7 +239,9 @@ public final class RemoteEventLog implements EventLog {
     SubjectMetadata.checkName(subject);
     // An erasure does not depend on the events that the client has seen, so it carries no mark.
     var request = ForgetReq.newBuilder().setSubject(subject).build();
-    return write((known, seen) -> calls.call(FORGET, request, timeout)).getForgotten();
+    boolean hadData = write((known, seen) -> calls.call(FORGET, request, timeout)).getForgotten();
+    ErasureNotices.append(this, subject);
+    return hadData;
   }
 
   @Override

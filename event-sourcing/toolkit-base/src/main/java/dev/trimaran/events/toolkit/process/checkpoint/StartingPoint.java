@@ -42,7 +42,7 @@ public enum StartingPoint {
   /** A test may advance the clock of a log in memory before it starts its first worker. */
   private static boolean hasPast(EventLog log) {
     return log.isDurable()
-        || Stream.of(WorkerLog.Kind.values())
+        || Stream.of(WorkerLog.Kind.HANDLER, WorkerLog.Kind.PROCESS)
             .flatMap(kind ->
                 WorkerLog.names(log, kind).stream().map(name -> new WorkerLog(log, kind, name)))
             .anyMatch(worker -> !worker.lease().events().isEmpty());

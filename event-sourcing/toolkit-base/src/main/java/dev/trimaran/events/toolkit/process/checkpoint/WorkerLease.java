@@ -237,7 +237,7 @@ public final class WorkerLease {
     event = attempt;
     writtenAt = written.position();
     revision = written.revisions().getFirst();
-    if (isClaim && streams.kind() == WorkerLog.Kind.PROCESS) {
+    if (isClaim && streams.kind().hasDeadlines()) {
       holderRevision = written.revisions().getFirst();
       revision = written.revisions().getLast();
     }

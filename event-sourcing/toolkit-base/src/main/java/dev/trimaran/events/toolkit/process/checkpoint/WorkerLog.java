@@ -32,26 +32,42 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The streams of one event handler or process manager. See the module's {@code FORMATS.md}. */
+/**
+ * The streams of one event handler, process manager or job. See the module's {@code FORMATS.md}.
+ */
 public record WorkerLog(EventLog log, Kind kind, String name) {
 
   public enum Kind {
-    HANDLER("handler", "stream"),
-    PROCESS("process", "process");
+    HANDLER("handler:", "handler", "stream"),
+    PROCESS("process:", "process", "process"),
 
-    /** The prefix of the streams, and the word for a worker in messages. */
+    /** Readers of all releases skip the records in the streams of handlers. */
+    JOB("handler::job:", "job", "job");
+
+    private final String prefix;
+
+    /** The word for a worker in messages. */
     public final String word;
 
     /** The word for a key in messages. */
     public final String key;
 
-    Kind(String word, String key) {
+    Kind(String prefix, String word, String key) {
+      this.prefix = prefix;
       this.word = word;
       this.key = key;
     }
 
     String registry() {
-      return word + ":";
+      return prefix;
+    }
+
+    /**
+     * Returns whether the worker has deadlines. Its writes are then fenced, and its checkpoint
+     * includes the stuck keys.
+     */
+    public boolean hasDeadlines() {
+      return this != HANDLER;
     }
   }
 
@@ -103,8 +119,10 @@ public record WorkerLog(EventLog log, Kind kind, String name) {
 
   public WorkerLog {
     Checks.argument(
-        kind != Kind.HANDLER || name.matches("[\\p{L}\\p{N}_.$-]{1,200}"),
-        "the handler name \""
+        kind == Kind.PROCESS || name.matches("[\\p{L}\\p{N}_.$-]{1,200}"),
+        "the "
+            + kind.word
+            + " name \""
             + name
             + "\" is invalid: use 1 to 200 letters, digits, dots, hyphens and underscores");
     // With a dash, the name would select the stream of one process.
@@ -130,7 +148,7 @@ public record WorkerLog(EventLog log, Kind kind, String name) {
     return stream("holder");
   }
 
-  private String stream(String part) {
+  public String stream(String part) {
     return leaseStream() + ":" + part;
   }
 
@@ -157,9 +175,13 @@ public record WorkerLog(EventLog log, Kind kind, String name) {
   /** Lists the worker and limits its streams, unless that has been done. */
   void register() {
     if (!names(log, kind).contains(name)) {
-      if (kind == Kind.HANDLER) {
-        log.append(Append.limit(stream("state"), 1));
-      }
+      List<String> limited =
+          switch (kind) {
+            case HANDLER -> List.of("state");
+            case PROCESS -> List.of();
+            case JOB -> List.of("state", "signal", "holder");
+          };
+      limited.forEach(part -> log.append(Append.limit(stream(part), 1)));
       log.append(Append.limit(stream("requests"), MAX_REQUESTS));
       appendRegistration();
     }
@@ -269,7 +291,7 @@ public record WorkerLog(EventLog log, Kind kind, String name) {
   public AppendResult takeLease(
       UUID id, ExpectedRevision expected, ProcessProgress progress, @Nullable State state) {
     List<StreamAppend> writes = leaseWrites(id, expected, progress, state);
-    if (kind == Kind.PROCESS) {
+    if (kind.hasDeadlines()) {
       writes.addFirst(write(holderStream(), new Holder(progress.owner())));
     }
     return log.append(new Append(writes, null));
@@ -370,7 +392,7 @@ public record WorkerLog(EventLog log, Kind kind, String name) {
     return page;
   }
 
-  private Page newest(String stream) {
+  public Page newest(String stream) {
     return firstPage(Read.stream(stream).upToDate().backwards().atMost(1));
   }
 

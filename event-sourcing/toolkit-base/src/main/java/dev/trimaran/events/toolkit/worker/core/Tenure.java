@@ -196,6 +196,15 @@ final class Tenure {
     }
   }
 
+  /** Ends the cursor's wait, whose timeout may be from before a jump of the wall clock. */
+  void endWait() {
+    if (step.settings.hasDeadlines()
+        && isLoaded()
+        && cursors.getFirst().lane.task() instanceof Task.Await) {
+      cursors.getFirst().lane.cancel();
+    }
+  }
+
   /** See {@link WorkerCore#hasFinished}. */
   boolean hasFinished(long pages, long dueUs) {
     return isLoaded()

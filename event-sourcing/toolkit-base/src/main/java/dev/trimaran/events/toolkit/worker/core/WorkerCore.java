@@ -51,7 +51,10 @@ public final class WorkerCore {
     switch (input) {
       case WorkerInput.Done(long task, Result result) -> done(task, result);
       case WorkerInput.Tick passed -> tick(passed);
-      case WorkerInput.Wake() -> resume(true);
+      case WorkerInput.Wake() -> {
+        resume(true);
+        holding().ifPresent(held -> held.tenure().endWait());
+      }
       case WorkerInput.Flush() -> holding().ifPresent(held -> held.renewals().flush());
       case WorkerInput.Retry retry ->
           holding().ifPresent(held -> held.tenure().backlogs.request(retry));

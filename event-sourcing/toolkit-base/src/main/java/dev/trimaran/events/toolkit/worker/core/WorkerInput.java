@@ -13,7 +13,10 @@ public sealed interface WorkerInput {
    */
   record Tick(List<Activity> running, Set<String> abandoned) implements WorkerInput {}
 
-  /** Replaces the ticks of a worker without threads: polls and repeats failed tasks at once. */
+  /**
+   * Replaces the ticks of a worker without threads: polls and repeats failed tasks at once. It also
+   * reports that a test's clock has moved.
+   */
   record Wake() implements WorkerInput {}
 
   /** Requests that any unsaved progress be saved now. */

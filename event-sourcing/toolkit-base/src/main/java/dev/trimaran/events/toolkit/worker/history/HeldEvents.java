@@ -13,8 +13,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out whether an event has been erased since a reader received it. No log announces an
- * erasure to its readers, so an event with a subject needs a recent read before its delivery. A
+ * Finds out whether an event has been erased since a reader received it. The notice of an erasure
+ * comes later in the log, so an event with a subject needs a recent read before its delivery. A
  * fast reader has that read in its page. A slow reader repeats it for about as many events as it
  * delivers in a second. This class is thread-safe, and keeps no event data.
  */

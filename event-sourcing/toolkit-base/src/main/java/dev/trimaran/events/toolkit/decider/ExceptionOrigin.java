@@ -1,6 +1,5 @@
-package dev.trimaran.events.toolkit.process;
+package dev.trimaran.events.toolkit.decider;
 
-import dev.trimaran.events.toolkit.decider.Decider;
 import java.security.CodeSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,8 +17,10 @@ import org.jspecify.annotations.Nullable;
  * <p>The application is identified by the classes of the command and of its decider. Another class
  * belongs to it if it has the same root package, such as {@code com.acme}, or comes from the same
  * jar or directory. A jar that also contains the toolkit is a fat jar, and proves nothing.
+ *
+ * @hidden for the toolkit's own packages
  */
-final class ExceptionOrigin {
+public final class ExceptionOrigin {
 
   /** The JVM and the compiler raise these in the application's frames, without a statement. */
   private static final Set<Class<?>> IMPLICIT =
@@ -45,6 +46,10 @@ final class ExceptionOrigin {
           "(([a-z]{2}|com|org|net|dev|edu|gov)\\."
               + "((co|com|org|github|gitlab|apache|google|springframework)\\.)?)?[^.]+\\.");
 
+  private static final Set<String> DECIDER_CALLERS =
+      Set.of(
+          CommandHandler.class.getName(), "dev.trimaran.events.toolkit.process.MonitoredDecider");
+
   private final @Nullable ClassLoader loader;
   private final List<String> application = new ArrayList<>();
 
@@ -54,8 +59,7 @@ final class ExceptionOrigin {
     // The decider is usually a lambda, so only its frame shows its class.
     for (int i = 1; i < trace.length; i++) {
       String caller = trace[i].getClassName();
-      if (caller.startsWith(Decider.class.getName() + "$")
-          || caller.equals(MonitoredDecider.class.getName())) {
+      if (caller.startsWith(Decider.class.getName() + "$") || DECIDER_CALLERS.contains(caller)) {
         application.add(trace[i - 1].getClassName());
         break;
       }
@@ -64,7 +68,7 @@ final class ExceptionOrigin {
   }
 
   /** Returns whether the decider of a command has thrown the exception on purpose. */
-  static boolean isDeliberate(RuntimeException thrown, Class<?> command) {
+  public static boolean isDeliberate(RuntimeException thrown, Class<?> command) {
     String type = thrown.getClass().getName();
     // Kotlin's own exceptions, as for an unset lateinit property, are implicit too.
     if (IMPLICIT.contains(thrown.getClass()) || type.startsWith("kotlin.")) {
