@@ -30,13 +30,18 @@ import dev.trimaran.spring.events.TestEvents;
 import dev.trimaran.spring.events.TransactionalEvents;
 import dev.trimaran.testsupport.Await;
 import dev.trimaran.testsupport.PostgresServer;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -52,6 +57,7 @@ import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfigu
 import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Tests the reset and the manual clock that an application's tests use on PostgreSQL. */
@@ -171,6 +177,52 @@ class PostgresResetIT {
     assertThat(context.getBean(EventLog.class).read(Read.matching(EventQuery.ALL)).events())
         .allMatch(event -> event.stream().matches("(process|handler):.*"));
     assertThat(context.getBean(EventStore.class).state(Query.tagged("book:a"), RECALLS)).isZero();
+  }
+
+  @Test
+  void measuresCommandsLockWaitsAndPools() throws Exception {
+    library(server.newSchema())
+        .withPropertyValues("trimaran.events.postgresql.schema=measured")
+        .withBean(MeterRegistry.class, SimpleMeterRegistry::new)
+        .run(context -> {
+          EventStore store = context.getBean(EventStore.class);
+          MeterRegistry meters = context.getBean(MeterRegistry.class);
+          lend(context, "a");
+          var transactions =
+              new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
+          CompletableFuture<?> blocked =
+              transactions.execute(_ -> {
+                store.handle("a", RECALLS, new Recall("a"));
+                var other =
+                    CompletableFuture.runAsync(
+                        () -> store.handle("b", RECALLS, new Recall("b")),
+                        Thread::startVirtualThread);
+                var database = new JdbcTemplate(context.getBean(DataSource.class));
+                Await.until(
+                    "a blocked writer",
+                    () ->
+                        !database
+                            .queryForList("SELECT 1 FROM pg_locks WHERE NOT granted")
+                            .isEmpty());
+                Await.pause(Duration.ofMillis(300));
+                return other;
+              });
+          Objects.requireNonNull(blocked).join();
+
+          assertThat(
+                  meters
+                      .get("trimaran.command")
+                      .tags("command", "PostgresResetIT.Recall", "outcome", "accepted")
+                      .timer()
+                      .count())
+              .isEqualTo(2);
+          assertThat(meters.get("trimaran.command.replayed").summary().totalAmount()).isEqualTo(1);
+          assertThat(meters.get("trimaran.events.lock.wait").timer().max(TimeUnit.MILLISECONDS))
+              .isGreaterThanOrEqualTo(300);
+          assertThat(meters.get("hikaricp.connections.max").gauges())
+              .extracting(gauge -> gauge.getId().getTag("pool"))
+              .contains("trimaran-events", "trimaran-projections");
+        });
   }
 
   /** Each round would fail if it met an event, a row, a checkpoint or a deadline of the last. */

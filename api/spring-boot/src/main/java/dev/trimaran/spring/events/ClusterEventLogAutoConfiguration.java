@@ -40,7 +40,10 @@ class ClusterEventLogAutoConfiguration {
   @Bean
   @ConditionalOnMissingBean
   EventLog eventLog(
-      Trimaran trimaran, Environment environment, ConfigurableListableBeanFactory beans) {
+      Trimaran trimaran,
+      Environment environment,
+      ConfigurableListableBeanFactory beans,
+      TestClock clock) {
     BuildTimeChoice.check(environment, "in its cluster", "endpoints", "directory");
     for (String name :
         List.of(
@@ -71,7 +74,7 @@ class ClusterEventLogAutoConfiguration {
               + " application stops: set trimaran.cluster.embedded.directory=data/trimaran, or accept"
               + " the loss with trimaran.events.in-memory=true");
     }
-    return trimaran.events();
+    return clock.stamping(trimaran.events());
   }
 
   private static boolean isTemporary(ClusterSelection selection) {

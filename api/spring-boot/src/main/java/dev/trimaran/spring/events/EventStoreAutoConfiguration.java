@@ -1,10 +1,12 @@
 package dev.trimaran.spring.events;
 
 import dev.trimaran.events.toolkit.EventStore;
+import dev.trimaran.events.toolkit.decider.CommandListener;
 import dev.trimaran.events.toolkit.log.EventLog;
 import dev.trimaran.events.toolkit.memory.ManualClock;
 import dev.trimaran.events.toolkit.memory.MemoryEventLog;
 import dev.trimaran.events.toolkit.process.HandlerListener;
+import dev.trimaran.events.toolkit.process.JobListener;
 import dev.trimaran.events.toolkit.process.ProcessDefinition;
 import dev.trimaran.events.toolkit.process.ProcessListener;
 import dev.trimaran.events.toolkit.process.ProcessWorker;
@@ -83,13 +85,13 @@ class EventStoreAutoConfiguration {
     }
     Path directory = properties.directory();
     if (directory == null) {
-      return EventLogs.Remote.connect(properties, bundles);
+      return clock.stamping(EventLogs.Remote.connect(properties, bundles));
     }
     if (!properties.endpoints().isEmpty()) {
       Set<String> both = Set.of("trimaran.events.endpoints", "trimaran.events.directory");
       throw new MutuallyExclusiveConfigurationPropertiesException(both, both);
     }
-    return EventLogs.Embedded.start(directory, properties.masterKeyFile());
+    return clock.stamping(EventLogs.Embedded.start(directory, properties.masterKeyFile()));
   }
 
   /**
@@ -150,7 +152,7 @@ class EventStoreAutoConfiguration {
         EventStore.over(log, events)
             .keeping(snapshots.orderedStream().reduce(Snapshots::and).orElse(Snapshots.NONE));
     for (ProcessListener listener : listeners.orderedStream().toList()) {
-      if (!(listener instanceof HandlerListener)) {
+      if (!(listener instanceof HandlerListener || listener instanceof JobListener)) {
         store = store.reportingTo(listener);
       }
     }
@@ -250,15 +252,26 @@ class EventStoreAutoConfiguration {
    * make the injection of a {@link ProcessListener} ambiguous.
    */
   @Bean
-  static EventStorePostProcessor trimaranHandlerListeners(ConfigurableListableBeanFactory beans) {
-    ObjectProvider<HandlerListener> listeners = beans.getBeanProvider(HandlerListener.class);
+  static EventStorePostProcessor trimaranWorkerListeners(ConfigurableListableBeanFactory beans) {
     return new EventStorePostProcessor(bean -> {
       EventStore store = bean;
-      for (HandlerListener listener : listeners.orderedStream().toList()) {
+      for (var listener : beans.getBeanProvider(HandlerListener.class).orderedStream().toList()) {
         store = store.reportingHandlersTo(listener);
+      }
+      for (var listener : beans.getBeanProvider(JobListener.class).orderedStream().toList()) {
+        store = store.reportingJobsTo(listener);
+      }
+      for (var listener : beans.getBeanProvider(CommandListener.class).orderedStream().toList()) {
+        store = store.reportingCommandsTo(listener);
       }
       return store;
     });
+  }
+
+  @Bean
+  ScheduledJobs trimaranScheduledJobs(
+      ConfigurableListableBeanFactory beans, EventStoreProperties properties) {
+    return new ScheduledJobs(beans, properties.autoStart());
   }
 
   @Bean

@@ -39,8 +39,10 @@ class EventTracingAutoConfiguration {
   @ConditionalOnBean(ObservationRegistry.class)
   static EventStorePostProcessor trimaranProcessObservations(
       ObjectProvider<ObservationRegistry> registry) {
-    return new EventStorePostProcessor(
-        store -> store.reportingTo(new WorkerObservations.Processes(registry.getObject())));
+    return new EventStorePostProcessor(store ->
+        store
+            .reportingTo(new WorkerObservations.Processes(registry.getObject()))
+            .reportingJobsTo(new WorkerObservations.Jobs(registry.getObject())));
   }
 
   @Bean

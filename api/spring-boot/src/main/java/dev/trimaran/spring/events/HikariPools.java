@@ -28,4 +28,8 @@ final class HikariPools {
     pool.setMinimumIdle(Math.min(2, size));
     return pool;
   }
+
+  static boolean isCopy(HikariDataSource pool) {
+    return pool.getClass().getEnclosingClass() == HikariPools.class;
+  }
 }

@@ -1,6 +1,9 @@
 package dev.trimaran.spring.events;
 
 import dev.trimaran.events.toolkit.process.HandlerListener;
+import dev.trimaran.events.toolkit.process.JobCall;
+import dev.trimaran.events.toolkit.process.JobListener;
+import dev.trimaran.events.toolkit.process.JobStatus;
 import dev.trimaran.events.toolkit.process.ProcessListener;
 import dev.trimaran.events.toolkit.projection.ProjectionListener;
 import dev.trimaran.events.toolkit.status.HungCall;
@@ -22,11 +25,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * The Micrometer meters that report the progress of projections, process managers or handlers. Only
- * one application instance at a time runs each of them. On the other instances, the gauges are
- * {@code NaN}, so that they do not trigger alerts.
+ * The Micrometer meters that report the progress of projections, process managers, handlers or
+ * jobs. Only one application instance at a time runs each of them. On the other instances, the
+ * gauges are {@code NaN}, so that they do not trigger alerts.
  */
 final class ProgressMeters {
+
+  /** Prometheus would rename a tag {@code job}, because it adds that label itself. */
+  private static final String JOB_TAG = "name";
 
   private final MeterRegistry registry;
   private final String kind;
@@ -35,8 +41,8 @@ final class ProgressMeters {
   /**
    * Creates the meters.
    *
-   * @param kind {@code projection}, {@code process} or {@code handler}, used as the tag key and in
-   *     the meter names
+   * @param kind {@code projection}, {@code process}, {@code handler} or {@code job}, used as the
+   *     tag key and in the meter names
    */
   private ProgressMeters(MeterRegistry registry, String kind) {
     this.registry = registry;
@@ -58,13 +64,15 @@ final class ProgressMeters {
     private volatile double behind = Double.NaN;
     private volatile double stuck = Double.NaN;
     private volatile Optional<Measured> measured = Optional.empty();
+    private volatile Optional<JobStatus> job = Optional.empty();
 
     Meters(MeterRegistry registry, String kind, String name) {
       String prefix = "trimaran." + kind;
-      Tags tags = Tags.of(kind, name);
+      boolean isJob = kind.equals("job");
+      Tags tags = Tags.of(isJob ? JOB_TAG : kind, name);
       events =
-          Counter.builder(prefix + ".events")
-              .description("Number of events processed")
+          Counter.builder(prefix + (isJob ? ".runs" : ".events"))
+              .description(isJob ? "Number of successful runs" : "Number of events processed")
               .tags(tags)
               .register(registry);
       failures =
@@ -101,7 +109,20 @@ final class ProgressMeters {
             .tags(tags)
             .register(registry);
       }
-      if (!kind.equals("projection")) {
+      if (isJob) {
+        registerTime(
+            registry,
+            "trimaran.job.next.run",
+            "When the next run is planned",
+            tags,
+            JobStatus::nextRun);
+        registerTime(
+            registry,
+            "trimaran.job.last.success",
+            "When a run last succeeded",
+            tags,
+            JobStatus::lastSuccess);
+      } else if (!kind.equals("projection")) {
         Gauge.builder(prefix + ".paused", this, Meters::paused)
             .description("1 if so many streams or processes are stuck that all others wait")
             .tags(tags)
@@ -109,6 +130,23 @@ final class ProgressMeters {
       }
       Gauge.builder(prefix + ".stuck", this, meters -> meters.stuck)
           .description("Number of streams or processes that are set aside after a failure")
+          .tags(tags)
+          .register(registry);
+    }
+
+    private void registerTime(
+        MeterRegistry registry,
+        String name,
+        String description,
+        Tags tags,
+        Function<JobStatus, Optional<Instant>> time) {
+      Gauge.builder(
+              name,
+              this,
+              meters ->
+                  meters.job.flatMap(time).map(at -> at.toEpochMilli() / 1e3).orElse(Double.NaN))
+          .description(description + ", since 1970")
+          .baseUnit("seconds")
           .tags(tags)
           .register(registry);
     }
@@ -158,6 +196,7 @@ final class ProgressMeters {
     entry.behind = Double.NaN;
     entry.stuck = Double.NaN;
     entry.measured = Optional.empty();
+    entry.job = Optional.empty();
   }
 
   static ProjectionListener ofProjections(MeterRegistry registry) {
@@ -237,8 +276,34 @@ final class ProgressMeters {
     }
   }
 
+  static JobListener ofJobs(MeterRegistry registry) {
+    return new OfJobs(new ProgressMeters(registry, "job"));
+  }
+
+  private static final class OfJobs extends Listener implements JobListener {
+    OfJobs(ProgressMeters meters) {
+      super(meters);
+    }
+
+    /** A job's events are only the signals of its operators. */
+    @Override
+    public void progressed(String job, int events, long behind, int stuck) {
+      super.progressed(job, 0, behind, stuck);
+    }
+
+    @Override
+    public void statusChanged(JobStatus status) {
+      meters.metersFor(status.name()).job = Optional.of(status);
+    }
+
+    @Override
+    public void succeeded(JobCall call) {
+      meters.metersFor(call.job()).events.increment();
+    }
+  }
+
   private static class Listener implements ProcessListener {
-    private final ProgressMeters meters;
+    final ProgressMeters meters;
 
     Listener(ProgressMeters meters) {
       this.meters = meters;

@@ -41,7 +41,7 @@ public final class RunningHandlers implements SmartLifecycle {
   public void start() {
     // A method may append events, which a handler that starts from now a moment later would miss.
     var started = new CountDownLatch(1);
-    List<HandlerBuilder> handlers = new ArrayList<>(HandlerMethod.handlers(beans, started));
+    List<HandlerBuilder> handlers = new ArrayList<>(HandlerMethods.handlers(beans, started));
     handlers.addAll(beans.getBeansOfType(HandlerBuilder.class).values());
     runs.start(
         handlers,

@@ -62,7 +62,7 @@ record SharedPools(ConfigurableListableBeanFactory beans) implements BeanPostPro
   private boolean mayRunParallelCalls() {
     return Stream.of(HandlerBuilder.class, HandlerWorker.class, ProcessWorker.class)
             .anyMatch(type -> beans.getBeanNamesForType(type, true, false).length > 0)
-        || HandlerMethod.anyMayBeParallel(beans)
+        || HandlerMethods.anyMayBeParallel(beans)
         || Stream.of(beans.getBeanNamesForType(ProcessDefinition.class, true, false))
             .anyMatch(this::mayBeParallel);
   }

@@ -34,6 +34,11 @@ final class TestClock {
     return log;
   }
 
+  /** Like {@link #open}, for a log that cannot take a clock. */
+  EventLog stamping(EventLog log) {
+    return open(source -> source instanceof ManualClock clock ? clock.stamping(log) : log);
+  }
+
   EventStore applyTo(EventStore store) {
     if (store.log().equals(governed)) {
       return store.withClock(clocks.getObject());
@@ -41,7 +46,7 @@ final class TestClock {
     if (clocks.getIfUnique() != null) {
       LOG.log(
           System.Logger.Level.WARNING,
-          "The starter applies a ManualClock bean only to its own in-memory or PostgreSQL log. If you"
+          "The starter applies a ManualClock bean only to its own log. If you"
               + " define the EventLog bean, pass the clock to that log and to EventStore.withClock.");
     }
     return store;

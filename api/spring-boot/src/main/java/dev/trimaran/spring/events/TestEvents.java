@@ -1,14 +1,17 @@
 package dev.trimaran.spring.events;
 
+import dev.trimaran.events.toolkit.EventStore;
 import dev.trimaran.events.toolkit.log.EventLog;
+import dev.trimaran.events.toolkit.memory.ManualClock;
 import dev.trimaran.events.toolkit.postgres.PostgresEventLog;
 import dev.trimaran.events.toolkit.projection.RunningProjection;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.springframework.beans.factory.BeanFactory;
 
 /**
- * Lets each test start with an empty event log in PostgreSQL.
+ * Lets each test start with an empty event log in PostgreSQL, and lets time pass on any log.
  *
  * <pre>{@code
  * @BeforeEach
@@ -52,5 +55,21 @@ public final class TestEvents {
     } finally {
       standIns.forEach(RunningProjection::close);
     }
+  }
+
+  /**
+   * Advances the {@link ManualClock} bean from deadline to deadline, and waits at each until all
+   * workers are at rest.
+   *
+   * @throws IllegalStateException if a worker is stuck, or there is no such bean
+   * @see EventStore#passTime
+   */
+  public void passTime(Duration time) throws InterruptedException {
+    ManualClock clock = beans.getBeanProvider(ManualClock.class).getIfUnique();
+    if (clock == null) {
+      throw new IllegalStateException(
+          "passTime needs one ManualClock bean: define it in a @TestConfiguration");
+    }
+    beans.getBean(EventStore.class).passTime(clock, time);
   }
 }

@@ -1,6 +1,7 @@
 package dev.trimaran.spring.events;
 
 import dev.trimaran.events.toolkit.context.EventContext;
+import dev.trimaran.events.toolkit.process.JobListener;
 import dev.trimaran.events.toolkit.process.ProcessListener;
 import dev.trimaran.events.toolkit.projection.ProjectionListener;
 import dev.trimaran.events.toolkit.status.WorkScope;
@@ -21,6 +22,18 @@ final class WorkerObservations {
               .lowCardinalityKeyValue("process", process)
               .lowCardinalityKeyValue("type", type)
               .highCardinalityKeyValue("key", key));
+    }
+  }
+
+  /** Each attempt of a run starts its own trace. */
+  record Jobs(ObservationRegistry registry) implements JobListener {
+    @Override
+    public WorkScope handling(String job, String period, String type, EventContext context) {
+      return open(
+          Observation.createNotStarted("trimaran.job.call", registry)
+              .contextualName(job + " run")
+              .lowCardinalityKeyValue("name", job)
+              .highCardinalityKeyValue("period", period));
     }
   }
 

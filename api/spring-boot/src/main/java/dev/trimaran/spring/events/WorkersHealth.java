@@ -1,12 +1,16 @@
 package dev.trimaran.spring.events;
 
 import dev.trimaran.events.toolkit.process.HandlerWorker;
+import dev.trimaran.events.toolkit.process.JobStatus;
+import dev.trimaran.events.toolkit.process.JobWorker;
 import dev.trimaran.events.toolkit.process.ProcessWorker;
 import dev.trimaran.events.toolkit.projection.ProjectionException;
 import dev.trimaran.events.toolkit.projection.RunningProjection;
 import dev.trimaran.events.toolkit.status.Lag;
 import dev.trimaran.events.toolkit.status.WorkerException;
+import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -23,7 +27,8 @@ import org.springframework.boot.health.contributor.Status;
  */
 final class WorkersHealth extends AbstractHealthIndicator {
   private final ConfigurableListableBeanFactory beans;
-  private final LagDetails lagDetails = new LagDetails();
+  private final BackgroundDetails lagDetails = new BackgroundDetails();
+  private final BackgroundDetails jobDetails = new BackgroundDetails();
 
   WorkersHealth(ConfigurableListableBeanFactory beans) {
     this.beans = beans;
@@ -32,30 +37,68 @@ final class WorkersHealth extends AbstractHealthIndicator {
   @Override
   protected void doHealthCheck(Health.Builder health) {
     Map<String, Optional<? extends Throwable>> failures = new LinkedHashMap<>();
-    Map<String, Supplier<Optional<Lag>>> lags = new LinkedHashMap<>();
+    Map<String, Supplier<Object>> lags = new LinkedHashMap<>();
     for (HandlerWorker worker :
         all(beans.getBean(RunningHandlers.class).all(), HandlerWorker.class).values()) {
       failures.put("handler " + worker.name(), worker.failure());
-      lags.put("handler " + worker.name(), worker::lag);
+      lags.put("handler " + worker.name(), describe(worker::lag));
     }
     all(beans.getBean(RunningProjections.class).all(), RunningProjection.class)
         .forEach((name, worker) -> {
           failures.put("projection " + name, worker.failure());
-          lags.put("projection " + name, worker::lag);
+          lags.put("projection " + name, describe(worker::lag));
         });
     for (ProcessWorker<?, ?> worker :
         all(beans.getBean(RunningProcesses.class).all(), ProcessWorker.class).values()) {
       failures.put("process " + worker.name(), worker.failure());
-      lags.put("process " + worker.name(), worker::lag);
+      lags.put("process " + worker.name(), describe(worker::lag));
+    }
+    Map<String, Supplier<Object>> jobs = new LinkedHashMap<>();
+    for (JobWorker worker :
+        all(beans.getBean(ScheduledJobs.class).all(), JobWorker.class).values()) {
+      failures.put("job " + worker.name(), worker.failure());
+      lags.put("job " + worker.name(), describe(worker::lag));
+      jobs.put(worker.name(), () -> describe(worker.status()));
     }
     failures.forEach((worker, failure) ->
         health.withDetail(worker, failure.map(Throwable::toString).orElse("running")));
     if (!lags.isEmpty()) {
       health.withDetail("lag", lagDetails.of(lags));
     }
+    if (!jobs.isEmpty()) {
+      health.withDetail("jobs", jobDetails.of(jobs));
+    }
     boolean isDown =
         failures.values().stream().flatMap(Optional::stream).anyMatch(WorkersHealth::needsRestart);
     health.status(isDown ? Status.DOWN : Status.UP);
+  }
+
+  private static Supplier<Object> describe(Supplier<Optional<Lag>> lag) {
+    return () -> lag.get().map(WorkersHealth::describe).orElse(BackgroundDetails.UNKNOWN);
+  }
+
+  private static Object describe(Lag lag) {
+    Map<String, Object> details = new LinkedHashMap<>();
+    details.put("events", lag.events());
+    details.put("overdueDeadlines", lag.overdueDeadlines());
+    details.put("seconds", lag.age().toSeconds());
+    details.put("estimated", lag.estimated());
+    details.put("measured", Instant.now().toString());
+    return details;
+  }
+
+  private static Object describe(JobStatus job) {
+    Map<String, String> details = new LinkedHashMap<>();
+    details.put("schedule", job.schedule());
+    job.nextRun().ifPresent(next -> details.put("nextRun", next.toString()));
+    job.lastRun()
+        .ifPresent(run -> {
+          details.put("lastRun", run.period().toString());
+          details.put("outcome", run.outcome().name().toLowerCase(Locale.ROOT));
+          run.failure().ifPresent(reason -> details.put("error", reason));
+        });
+    job.lastSuccess().ifPresent(time -> details.put("lastSuccess", time.toString()));
+    return details;
   }
 
   /** Adds the workers that the application has started as beans. */

@@ -20,20 +20,21 @@ class ClusterEventLogTest {
     var configuration = new ClusterEventLogAutoConfiguration();
     var properties = new MockEnvironment().withProperty("trimaran.cluster.uri", "embedded");
     var test = new DefaultListableBeanFactory();
+    var clock = new TestClock(test.getBeanProvider(ManualClock.class));
     var production = new DefaultListableBeanFactory();
     production.setBeanClassLoader(
         new FilteredClassLoader("dev.trimaran.testcluster", "dev.trimaran.events.testkit"));
     try (var client = Trimaran.connect("trimaran://127.0.0.1:" + FreePorts.pick())) {
-      assertThat(configuration.eventLog(client, properties, test)).isNotNull();
-      assertThatThrownBy(() -> configuration.eventLog(client, properties, production))
+      assertThat(configuration.eventLog(client, properties, test, clock)).isNotNull();
+      assertThatThrownBy(() -> configuration.eventLog(client, properties, production, clock))
           .hasMessageContainingAll("embedded.directory=", "in-memory=true");
 
       properties.setProperty("trimaran.events.in-memory", "false");
-      assertThatThrownBy(() -> configuration.eventLog(client, properties, test))
+      assertThatThrownBy(() -> configuration.eventLog(client, properties, test, clock))
           .hasMessageContaining("loses its events");
 
       properties.setProperty("trimaran.cluster.embedded.directory", "data");
-      assertThat(configuration.eventLog(client, properties, production)).isNotNull();
+      assertThat(configuration.eventLog(client, properties, production, clock)).isNotNull();
     }
   }
 

@@ -1,10 +1,7 @@
 package dev.trimaran.spring.events;
 
-import dev.trimaran.events.toolkit.status.Lag;
-import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -14,11 +11,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lag of each worker, for the health details. Measurements run in the background, so that an
- * unavailable log cannot make a liveness probe time out.
+ * The health details of each worker that must be read from the log. Measurements run in the
+ * background, so that an unavailable log cannot make a liveness probe time out.
  */
-final class LagDetails {
-  private static final String UNKNOWN = "unknown";
+final class BackgroundDetails {
+  static final String UNKNOWN = "unknown";
   private static final long TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
   /**
@@ -35,10 +32,10 @@ final class LagDetails {
   /** The last completed measurements, which stand in for a slow measurement. */
   private final Map<String, Object> completed = new ConcurrentHashMap<>();
 
-  Map<String, Object> of(Map<String, Supplier<Optional<Lag>>> workers) {
+  Map<String, Object> of(Map<String, Supplier<Object>> workers) {
     Map<String, CompletableFuture<Measured>> pending = new LinkedHashMap<>();
-    workers.forEach((name, lag) ->
-        pending.put(name, latest.compute(name, (_, last) -> refresh(name, last, lag))));
+    workers.forEach((name, read) ->
+        pending.put(name, latest.compute(name, (_, last) -> refresh(name, last, read))));
     long deadlineNanos = System.nanoTime() + TIMEOUT_NANOS;
     Map<String, Object> details = new LinkedHashMap<>();
     pending.forEach((name, result) -> details.put(name, await(name, result, deadlineNanos)));
@@ -46,11 +43,11 @@ final class LagDetails {
   }
 
   private CompletableFuture<Measured> refresh(
-      String name, @Nullable CompletableFuture<Measured> last, Supplier<Optional<Lag>> lag) {
+      String name, @Nullable CompletableFuture<Measured> last, Supplier<Object> read) {
     if (last != null && !hasExpired(last)) {
       return last;
     }
-    return CompletableFuture.supplyAsync(() -> measure(lag), Thread::startVirtualThread)
+    return CompletableFuture.supplyAsync(() -> measure(read), Thread::startVirtualThread)
         .whenComplete(
             (result, failure) -> completed.put(name, result == null ? UNKNOWN : result.details()));
   }
@@ -63,22 +60,12 @@ final class LagDetails {
     };
   }
 
-  private static Measured measure(Supplier<Optional<Lag>> lag) {
+  private static Measured measure(Supplier<Object> read) {
     long startNanos = System.nanoTime();
-    Object details = lag.get().map(LagDetails::describe).orElse(UNKNOWN);
+    Object details = read.get();
     long endNanos = System.nanoTime();
     return new Measured(
         details, endNanos + Math.min(MAX_REUSE_NANOS, REUSE_FACTOR * (endNanos - startNanos)));
-  }
-
-  private static Object describe(Lag lag) {
-    Map<String, Object> details = new LinkedHashMap<>();
-    details.put("events", lag.events());
-    details.put("overdueDeadlines", lag.overdueDeadlines());
-    details.put("seconds", lag.age().toSeconds());
-    details.put("estimated", lag.estimated());
-    details.put("measured", Instant.now().toString());
-    return details;
   }
 
   private Object await(String name, CompletableFuture<Measured> result, long deadlineNanos) {
