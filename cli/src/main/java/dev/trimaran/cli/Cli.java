@@ -24,6 +24,7 @@ import dev.trimaran.cli.output.Console;
 import dev.trimaran.cli.output.ConsoleCommand;
 import dev.trimaran.cli.output.Output;
 import dev.trimaran.cli.output.OutputFormat;
+import dev.trimaran.cli.projection.JobCommands;
 import dev.trimaran.cli.projection.ProjectionCommand;
 import dev.trimaran.cli.projection.WorkerCommands;
 import dev.trimaran.cli.ring.RingCommand;
@@ -74,6 +75,7 @@ final class Cli {
             ProjectionCommand.tree(),
             WorkerCommands.handlers(),
             WorkerCommands.processes(),
+            JobCommands.tree(),
             MemberCommand.tree(),
             CertCommand.tree(),
             Subcommand.leaf("completion", () -> new CompletionCommand(this::withAllSubcommands)),

@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,6 +48,9 @@ class HandlerCommandsIT {
           RemoteEventLog.connect(RemoteConfig.of(cluster.addresses())),
           " --timeout 60 --endpoints " + cluster.addresses());
       retrySqlProjection(directory, " --timeout 60 --endpoints " + cluster.addresses());
+      manageJob(
+          RemoteEventLog.connect(RemoteConfig.of(cluster.addresses())),
+          " --timeout 60 --endpoints " + cluster.addresses());
     }
   }
 
@@ -88,12 +92,56 @@ class HandlerCommandsIT {
       server.execute(Invocation.of("stream schema --schema bank").success());
       var database = new JdbcDatabase(server.url());
       manage(PostgresEventLog.builder(database).schema("bank").createSchema(false).open(), target);
+      manageJob(PostgresEventLog.builder(database).schema("bank").open(), target);
       manageProjection(
           database,
           " --db postgresql://test@127.0.0.1:" + server.port() + "/postgres?schema=public");
       server.kill();
       Invocation.of("handler list --timeout 0.1 --db " + server.url())
           .assertFails(3, "cannot reach");
+    }
+  }
+
+  private static void manageJob(EventLog log, String target) {
+    var down = new AtomicBoolean(true);
+    var calls = new AtomicInteger();
+    try (var store = EventStore.over(log, JsonEvents.of(Opened.class))) {
+      var job =
+          store
+              .job(
+                  "invoices",
+                  _ -> {
+                    calls.incrementAndGet();
+                    if (down.get()) {
+                      throw new IOException("printer\njammed");
+                    }
+                  })
+              .cron("0 0 29 2 *", java.time.ZoneId.of("UTC"))
+              .retrying(Backoff.NONE)
+              .start();
+      String next = job.status().nextRun().orElseThrow().toString();
+      assertThat(Invocation.of("job list" + target).success())
+          .containsPattern("invoices +0 0 29 2 \\* UTC +- +- +" + next);
+      Invocation.of("job run invoice" + target).assertFails(4, "[invoices]");
+      Invocation.of("job retry invoices" + target).assertFails(4, "no stuck run");
+      Invocation.of("job skip invoices" + target).assertFails(4, "job skip invoices " + next);
+      Invocation.of("job skip invoices tomorrow" + target).assertFails(2, "not a time");
+      Invocation.of("job skip invoices " + next + target).success();
+      assertThat(job.status().nextRun().orElseThrow().toString()).isGreaterThan(next);
+
+      Invocation.of("job run invoices" + target).success();
+      Await.asserted(() ->
+          assertThat(Invocation.of("job list" + target).success())
+              .contains(" stuck ", "printer jammed"));
+      Invocation.of("job retry invoices" + target).success();
+      Await.until("the retry", () -> calls.get() == 2);
+      down.set(false);
+      Invocation.of("job skip invoices" + target).success();
+      assertThat(Invocation.of("job explain invoices -o json" + target).success())
+          .contains("\"outcome\":\"skipped\"");
+      job.close();
+      Invocation.of("job delete invoices --yes" + target).success();
+      assertThat(Invocation.of("job list" + target).success()).doesNotContain("invoices");
     }
   }
 

@@ -42,6 +42,8 @@ class PersonalDataIT {
       assertThat(Invocation.of("stream verify " + log).success()).contains(NO_KEYS);
 
       cluster.run("stream forget ann --yes");
+      assertThat(cluster.run("stream read handler::erasures"))
+          .contains("TrimaranSubjectForgotten", "ann");
       assertThat(cluster.run("stream read c-1")).contains("Moved").doesNotContain("Oslo");
     }
     try (var restored = new ProcessCluster(directory.resolve("restored"))) {
