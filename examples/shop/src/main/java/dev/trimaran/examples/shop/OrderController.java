@@ -4,9 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.events.toolkit.EventStore;
 import dev.trimaran.events.toolkit.decider.WrongExpectedRevisionException;
+import dev.trimaran.events.toolkit.history.HistoryPage;
+import dev.trimaran.events.toolkit.history.Paging;
 import dev.trimaran.events.toolkit.log.ExpectedRevision;
 import dev.trimaran.spring.events.RunningProjections;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.UUID;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
@@ -31,6 +34,12 @@ record OrderController(EventStore store, RunningProjections projections, Custome
     return order.revision() < 0
         ? ResponseEntity.notFound().build()
         : ResponseEntity.ok().eTag(Long.toString(order.revision())).body(order.state());
+  }
+
+  @GetMapping("/orders/{id}/history")
+  HistoryPage history(@PathVariable String id, @RequestParam Optional<Long> from) {
+    Paging newest = Paging.backward(20);
+    return store.history("order-" + id, from.map(newest::from).orElse(newest));
   }
 
   @PostMapping("/orders/{id}")

@@ -15,7 +15,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Bean;
 
-/** Declares the events, a read model and a process manager. The starter runs them. */
+/** Declares the events, the read models and a process manager. The starter runs them. */
 @SpringBootApplication
 public class Shop {
 
@@ -25,7 +25,8 @@ public class Shop {
 
   @Bean
   JsonEvents events() {
-    return JsonEvents.of(Order.Event.class, Customer.Registered.class);
+    return JsonEvents.of(Order.Event.class, Customer.Registered.class, Customer.Moved.class)
+        .subject(Customer.Moved.class, Customer.Moved::customer);
   }
 
   @Bean
@@ -55,6 +56,23 @@ public class Shop {
             Order.Canceled.class,
             (e, db) ->
                 db.update("UPDATE {orders} SET status = 'CANCELED' WHERE id = ?", e.order()));
+  }
+
+  /** An erasure removes the customer's events from the log, and their rows from the read model. */
+  @Bean
+  Projection addresses() {
+    return Projection.named("addresses")
+        .schema("CREATE TABLE {addresses} (customer VARCHAR, address VARCHAR, since TIMESTAMPTZ)")
+        .on(
+            Customer.Moved.class,
+            (e, db) ->
+                db.update(
+                    "INSERT INTO {addresses} VALUES (?, ?, ?)",
+                    e.customer(),
+                    e.address(),
+                    db.event().created()))
+        .onForgotten(
+            (customer, db) -> db.update("DELETE FROM {addresses} WHERE customer = ?", customer));
   }
 
   /** Cancels an order that is not paid in time. */

@@ -1,13 +1,14 @@
 package dev.trimaran.examples.shop;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import dev.trimaran.events.toolkit.history.HistoryEntry;
 import dev.trimaran.events.toolkit.memory.ManualClock;
 import dev.trimaran.spring.events.TestEvents;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -31,15 +32,17 @@ class ShopTest {
     }
   }
 
-  @Autowired ManualClock clock;
+  @Autowired TestEvents events;
+  @Autowired JdbcTemplate database;
+  @Autowired AddressController addresses;
   @Autowired CustomerController customers;
   @Autowired OrderController orders;
   @Autowired Rewards rewards;
 
   @BeforeEach
-  void reset(@Autowired TestEvents events, @Autowired JdbcTemplate database) {
+  void reset() {
     events.reset();
-    database.execute("TRUNCATE customers, rewarded_orders");
+    database.execute("TRUNCATE customers, rewarded_orders, sales_reports");
   }
 
   @Test
@@ -56,13 +59,37 @@ class ShopTest {
   void cancelsOnlyTheOrderWhosePaymentIsOverdue() throws InterruptedException {
     customers.register("c1", "c1@example.com");
     orders.place("7", "c1", new HttpHeaders());
-    clock.advance(Duration.ofMinutes(1));
+    events.passTime(Duration.ofMinutes(1));
     orders.place("8", "c1", new HttpHeaders());
-    clock.advance(Duration.ofMinutes(1));
+    events.passTime(Duration.ofMinutes(1));
 
-    await()
-        .atMost(Duration.ofMinutes(1))
-        .untilAsserted(() -> assertThat(summaries()).containsExactly("0 CANCELED", "0 OPEN"));
+    assertThat(summaries()).containsExactly("0 CANCELED", "0 OPEN");
+    assertThat(orders.history("7", Optional.empty()).entries())
+        .extracting(HistoryEntry::type)
+        .containsExactly("Canceled", "Placed");
+  }
+
+  @Test
+  void reportsTheSalesOfThreeMonths() throws InterruptedException {
+    customers.register("c1", "c1@example.com");
+    orders.place("7", "c1", new HttpHeaders());
+    orders.addItem("7", 490, new HttpHeaders());
+    orders.pay("7", new HttpHeaders());
+    events.passTime(Duration.ofDays(89));
+
+    assertThat(database.queryForList("SELECT cents FROM sales_reports", Long.class))
+        .containsExactly(490L, 490L, 490L);
+  }
+
+  @Test
+  void erasesAnAddressFromTheReadModel() throws InterruptedException {
+    addresses.add("c1", "1 Elm Street");
+    events.passTime(Duration.ZERO);
+    assertThat(addresses.list("c1")).containsExactly("1 Elm Street");
+
+    addresses.erase("c1");
+    events.passTime(Duration.ZERO);
+    assertThat(addresses.list("c1")).isEmpty();
   }
 
   @Test

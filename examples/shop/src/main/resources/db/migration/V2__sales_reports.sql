@@ -1,0 +1,1 @@
+CREATE TABLE sales_reports (created TIMESTAMPTZ PRIMARY KEY, cents BIGINT NOT NULL);
