@@ -4,7 +4,6 @@ import static dev.trimaran.server.InProcessCluster.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimaran.cache.node.cluster.RefusedByClusterException;
 import dev.trimaran.chaos.process.cluster.Port;
 import dev.trimaran.raft.client.members.MembersGrpc;
 import dev.trimaran.raft.client.members.RemoveMemberRequest;
@@ -141,15 +140,10 @@ class CacheClusterTest {
     assertHolds(1, "kept");
 
     String seeds = "--cache-seeds=" + cluster.address(2, Port.CACHE_BUS);
-    assertThat(cluster.start(4, "--cache-shards=256", seeds).anyStopped())
-        .failsWithin(TIMEOUT)
-        .withThrowableThat()
-        .havingCause()
-        .isInstanceOf(RefusedByClusterException.class)
-        .withMessageContaining("--cache-shards 1");
-    cluster.stop(4);
+    // The flag applies only to a new cluster.
     RunningRoles joined =
-        cluster.start(4, WHOLE, seeds, "--listen-metrics=" + cluster.address(4, Port.CLIENT));
+        cluster.start(
+            4, "--cache-shards=256", seeds, "--listen-metrics=" + cluster.address(4, Port.CLIENT));
     cluster.awaitReady();
     assertHolds(4, "kept");
     assertThat(get(4, Port.CLIENT, "/readyz").statusCode()).isEqualTo(200);

@@ -27,6 +27,9 @@ record SharedSetting(Setting setting, Rule rule, String value) {
   enum Rule {
     /** The values must be equal. */
     EQUAL,
+    /** Both nodes must have the feature enabled, with any value. */
+    ENABLED,
+
     /** The values list fingerprints. Each node must have the first key of the other node. */
     KEYS,
     /** A difference endangers no data, and is only logged. */
@@ -65,7 +68,9 @@ record SharedSetting(Setting setting, Rule rule, String value) {
     }
     if (config.cache().ring().isPresent()) {
       var node = config.cache().ring().get().node();
-      all.add(equal(Setting.CACHE_SHARDS, node.shape().shards()));
+      String shards = Integer.toString(node.shape().shards());
+      all.add(
+          new SharedSetting(Setting.CACHE_SHARDS, foundsCache ? Rule.EQUAL : Rule.ENABLED, shards));
       all.add(equal(Setting.CACHE_DATABASES, config.cache().config().memory().databases()));
       if (foundsCache) { // Later, each node compares its setting with the stored factor.
         all.add(equal(Setting.CACHE_COPIES, node.shape().copies()));
@@ -108,6 +113,9 @@ record SharedSetting(Setting setting, Rule rule, String value) {
   }
 
   boolean matches(String other) {
+    if (rule == Rule.ENABLED) {
+      return !other.equals(OFF);
+    }
     if (rule != Rule.KEYS) {
       return value.equals(other);
     }
@@ -133,9 +141,7 @@ record SharedSetting(Setting setting, Rule rule, String value) {
         switch (setting) {
           case EVENTS_MASTER_KEY_FILE ->
               "To rotate the key, first add the new key as the second line on every member";
-          case CACHE_SHARDS ->
-              "To change the number, restore a backup into a new cluster; see"
-                  + " docs/operations/backup.md";
+          case CACHE_SHARDS -> "Once the cluster runs, 'trimaran ring shard' shards it";
           case CACHE_COPIES ->
               "Once the cluster runs, 'trimaran ring replication-factor' changes it";
           default -> "To change the setting for the whole cluster, see docs/operations/members.md";

@@ -24,10 +24,16 @@ final class NodeReport {
 
   private static final Map<String, String> RING_FIELDS =
       Map.of(
-          "nodes", "ring_nodes",
-          "vnodes", "ring_vnodes",
-          "unavailable", "ring_vnodes_unavailable",
-          "degraded", "ring_vnodes_degraded");
+          "nodes",
+          "ring_nodes",
+          "vnodes",
+          "ring_vnodes",
+          "unavailable",
+          "ring_vnodes_unavailable",
+          "degraded",
+          "ring_vnodes_degraded",
+          "tooFull",
+          "ring_too_full_to_replace_node");
 
   /** The metrics that are slow to collect, and the time at which their collection started. */
   private record Sample(Map<String, Object> metrics, long nanos) {}
@@ -68,6 +74,7 @@ final class NodeReport {
     CacheServer cache = systems.cache();
     if (cache != null && cache.isRunning() && !cache.stats().equals(CacheStats.NONE)) {
       metrics.put("cache", cache.stats());
+      metrics.put("isCacheNearlyFull", cache.metrics().isNearlyFull());
       cache.ringNodesAlive().ifPresent(alive -> metrics.put("ringNodesAlive", alive));
       cache.ring().ifPresent(ring -> metrics.put("ring", summary(ring)));
     }

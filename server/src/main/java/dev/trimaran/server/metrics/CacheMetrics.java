@@ -35,6 +35,11 @@ public final class CacheMetrics implements MultiCollector {
         calls + rejected, failed + rejected, calls, micros, new LatencyCounts(metrics.latency()));
   }
 
+  /** Returns whether the cache is close to its memory limit, and cannot evict keys. */
+  public boolean isNearlyFull() {
+    return node.metrics().fields().getOrDefault("maxmemory_nearly_full", 0L) == 1;
+  }
+
   @Override
   public MetricSnapshots collect() {
     Samples samples = new Samples("trimaran_cache_");
@@ -54,6 +59,10 @@ public final class CacheMetrics implements MultiCollector {
         "Effective memory limit in bytes: maxmemory or the cache's share of the heap, whichever is"
             + " lower.",
         stats.maxBytes());
+    samples.gauge(
+        "nearly_full",
+        "1 if the cache has filled 90% of its memory limit and cannot evict keys, otherwise 0.",
+        isNearlyFull() ? 1 : 0);
     samples.counter("hits", "Lookups that found a key.", stats.hits());
     samples.counter("misses", "Lookups that did not find a key.", stats.misses());
     samples.counter("expired_keys", "Keys removed because their TTL expired.", stats.expired());

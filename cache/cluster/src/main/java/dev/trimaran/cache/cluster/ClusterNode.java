@@ -283,6 +283,7 @@ public final class ClusterNode {
       case Message.ReplicaDecisions decisions -> primaries.decided(from, decisions);
       case Message.LimitRaised _ -> primaries.limitRaised(from);
       case Message.Unused(int shard) -> primaries.offered(from, shard);
+      case Message.Convert request -> primaries.convert(request);
       case Message.Query query -> router.queries().received(from, query);
       case Message.Answer answer -> router.queries().received(from, answer);
       case Message.Busy report -> router.queries().received(from, report);
@@ -351,6 +352,18 @@ public final class ClusterNode {
           .filter(address -> !address.equals(settings.facts().bus()))
           .distinct()
           .forEach(peers::sendTable);
+    }
+  }
+
+  /** Divides the loaded data into the shards of the table. Clients wait meanwhile. */
+  void divide() {
+    primaries.replaced(0);
+    replicaStore.divideAs(peers.table());
+    receiver.divided();
+    router.divided();
+    if (lifecycle.isAdmitted()) {
+      replicaStore.join(peers.table().id());
+      effects.info("the cluster now has " + peers.table().shape().shards() + " shards");
     }
   }
 

@@ -22,6 +22,7 @@ import dev.trimaran.cache.core.store.Store;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -42,8 +43,15 @@ public final class ClusterView {
    * @param maxBytes the usage at which it starts to evict keys, or 0 if it has not reported that
    * @param measuresShards whether it answers a query for the sizes of its shards. Every release
    *     since 0.8.0 does.
+   * @param canShard whether it can convert an unsharded cluster. Release 0.8.0 cannot.
    */
-  record NodeMetrics(long keys, long heldKeys, long bytes, long maxBytes, boolean measuresShards) {}
+  record NodeMetrics(
+      long keys,
+      long heldKeys,
+      long bytes,
+      long maxBytes,
+      boolean measuresShards,
+      boolean canShard) {}
 
   /** How a table differs from its plan. The metrics need this at every heartbeat. */
   private record Deviations(long tableVersion, List<Integer> degraded, List<Integer> moving) {}
@@ -91,6 +99,7 @@ public final class ClusterView {
         .number(store.usedBytes())
         .number(store.shards().evictionThreshold())
         .flag(true)
+        .flag(true)
         .copy();
   }
 
@@ -106,8 +115,9 @@ public final class ClusterView {
             in.number(),
             in.number(),
             in.hasMore() ? in.number() : 0,
+            in.hasMore() && in.flag(),
             in.hasMore() && in.flag())
-        : new NodeMetrics(0, 0, 0, 0, false);
+        : new NodeMetrics(0, 0, 0, 0, false, false);
   }
 
   /** Returns whether a node's gossip lacks the field that release 0.8.0 added. */
@@ -286,6 +296,29 @@ public final class ClusterView {
     return lacking > 0 || !isPlanned ? "this node is still receiving " + lacking + " shards" : "";
   }
 
+  /**
+   * Returns whether the other nodes of a sharded cluster lack the memory for the replicas of its
+   * largest node. During a failure or a move, the nodes' usage does not show that.
+   */
+  private boolean isTooFullToReplaceNode() {
+    List<NodeMetrics> nodes =
+        table().nodes().values().stream().filter(NodeEntry::hasShare).map(this::metrics).toList();
+    int copies = table().shape().copies();
+    return table().shape().slots().isSharded()
+        && copies > 1
+        && nodes.size() > copies
+        && moving().isEmpty()
+        && nodes.stream().allMatch(each -> each.maxBytes() > 0)
+        && nodes.stream().mapToLong(NodeMetrics::bytes).sum() > roomAfterFailure(nodes);
+  }
+
+  /** Returns the memory that replicas may fill after the largest of these nodes has failed. */
+  static long roomAfterFailure(List<NodeMetrics> nodes) {
+    LongSummaryStatistics limits =
+        nodes.stream().mapToLong(NodeMetrics::maxBytes).summaryStatistics();
+    return (long) (ReplicationFactor.MAX_USAGE * (limits.getSum() - limits.getMax()));
+  }
+
   List<NodeFacts> sharing() {
     return table().nodes().values().stream()
         .filter(NodeEntry::hasShare)
@@ -312,6 +345,7 @@ public final class ClusterView {
     all.put("ring_vnodes_unavailable", (long) unavailable().size());
     all.put("ring_vnodes_degraded", (long) degraded().size());
     all.put("ring_vnodes_moving", (long) moving().size());
+    all.put("ring_too_full_to_replace_node", isTooFullToReplaceNode() ? 1L : 0);
     all.put("ring_primary_of", (long) node.primaries().all().size());
     all.put("ring_in_sets_of", (long) shards(peers::isInSync).size());
     all.put("ring_keys_as_primary", store.shards().ownedCount());

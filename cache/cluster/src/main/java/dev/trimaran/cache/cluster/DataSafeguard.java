@@ -11,6 +11,7 @@ import dev.trimaran.cache.cluster.table.FailoverRecords;
 import dev.trimaran.cache.cluster.table.FailoverRecords.Abandoned;
 import dev.trimaran.cache.cluster.table.FailoverRecords.Mark;
 import dev.trimaran.cache.cluster.table.Member;
+import dev.trimaran.cache.cluster.table.OwnershipTable;
 import dev.trimaran.cache.cluster.table.Row;
 import dev.trimaran.cache.cluster.table.TableCommand;
 import dev.trimaran.cache.core.store.ShardStore;
@@ -197,7 +198,10 @@ final class DataSafeguard {
     // The node may have returned just in time to be chosen after all.
     boolean isInUse =
         replica.isComplete() && peers.table().row(entry.shard()).inSync().contains(peers.self());
-    boolean areBothEmpty = entry.version() == 0 && store.count(entry.shard()) == 0;
+    // An entry for shard 0 may date from the time when that shard had all keys.
+    boolean mayCoverAll = entry.shard() == 0 && OwnershipTable.isConverted(peers.table().version());
+    boolean areBothEmpty =
+        entry.version() == 0 && (mayCoverAll ? store.count() : store.count(entry.shard())) == 0;
     return entry.covers(replica.last()) && !isInUse && !areBothEmpty;
   }
 

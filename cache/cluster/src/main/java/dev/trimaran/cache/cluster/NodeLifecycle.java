@@ -9,6 +9,7 @@ import dev.trimaran.cache.cluster.model.DiskState;
 import dev.trimaran.cache.cluster.model.Effect;
 import dev.trimaran.cache.cluster.model.Effects;
 import dev.trimaran.cache.cluster.model.Message;
+import dev.trimaran.cache.cluster.table.ClusterShape;
 import dev.trimaran.cache.cluster.table.Member;
 import dev.trimaran.cache.cluster.table.NodeEntry;
 import dev.trimaran.cache.cluster.table.NodeFacts;
@@ -49,6 +50,7 @@ final class NodeLifecycle {
     ENDED
   }
 
+  private final ClusterNode node;
   private final NodeSettings settings;
   private final Effects effects;
   private final Peers peers;
@@ -76,6 +78,7 @@ final class NodeLifecycle {
   private int comparedFactor;
 
   NodeLifecycle(ClusterNode node, Effects effects, Peers peers, ClusterHost host, long nonce) {
+    this.node = node;
     settings = node.settings();
     this.effects = effects;
     this.peers = peers;
@@ -119,22 +122,22 @@ final class NodeLifecycle {
    * joined yet. Ends the membership if the table has dropped this incarnation.
    */
   Member find(OwnershipTable table) {
-    NodeEntry node = table.nodes().get(settings.facts().name());
+    NodeEntry entry = table.nodes().get(settings.facts().name());
     if (!peers.hasJoined()) {
-      return node != null && node.nonce() == nonce ? node.member() : Member.NOBODY;
+      return entry != null && entry.nonce() == nonce ? entry.member() : Member.NOBODY;
     }
-    if (node == null) {
+    if (entry == null) {
       // An unresponsive node can be removed without ever seeing itself in the state LEAVING.
       end(new Effect.Removed());
-    } else if (node.state() == NodeEntry.State.LOST) {
+    } else if (entry.state() == NodeEntry.State.LOST) {
       reject(
           "this node was declared lost by `ring remove --lost`; restart it to rejoin the cluster");
-    } else if (node.run() != peers.self().run()) {
+    } else if (entry.run() != peers.self().run()) {
       reject(
           "another process has joined as "
-              + node.name()
+              + entry.name()
               + ", at "
-              + node.facts().bus()
+              + entry.facts().bus()
               + "; give each node a unique name");
     }
     return peers.self();
@@ -215,6 +218,12 @@ final class NodeLifecycle {
     if (state != State.ADMITTED) {
       rejectIfIncompatible();
     }
+    boolean isMember = state == State.JOINED || state == State.ADMITTED;
+    if (isMember
+        && loaded
+        && !node.parts().store().shards().slots().equals(peers.table().shape().slots())) {
+      node.divide();
+    }
     switch (state) {
       case JOINING -> join();
       case JOINED -> admit();
@@ -252,23 +261,9 @@ final class NodeLifecycle {
   }
 
   private void rejectIfIncompatible() {
-    OwnershipTable table = peers.table();
-    if (table.id() == 0) {
-      return;
-    }
-    if (!table.shape().slots().equals(settings.shape().slots())) {
-      reject(
-          "the cluster has "
-              + table.shape().shards()
-              + " shards; start this node with --cache-shards "
-              + table.shape().shards()
-              + ". To change the number, restore a backup into a new cluster; see"
-              + " docs/operations/backup.md");
-    } else {
-      String conflict = data.conflict(loaded);
-      if (conflict != null) {
-        reject(conflict);
-      }
+    String conflict = peers.table().id() == 0 ? null : data.conflict(loaded);
+    if (conflict != null) {
+      reject(conflict);
     }
   }
 
@@ -279,7 +274,8 @@ final class NodeLifecycle {
     settings.seeds().forEach(seed -> peers.send(seed, new Message.Hello()));
     boolean isReady = facts.voter() || (table.id() != 0 && (loaded || data.clusterId() != 0));
     if (isReady && hashSeed.canChoose()) {
-      propose(new TableCommand.Join(facts, nonce, table.previousRun(facts), settings.shape()));
+      ClusterShape shape = table.id() == 0 ? settings.shape() : table.shape();
+      propose(new TableCommand.Join(facts, nonce, table.previousRun(facts), shape));
     }
   }
 
@@ -296,6 +292,17 @@ final class NodeLifecycle {
             + peers.self()
             + "; number of nodes: "
             + peers.table().nodes().size());
+    if (settings.shape().shards() > peers.table().shape().shards()) {
+      effects.warn(
+          "--cache-shards is "
+              + settings.shape().shards()
+              + ", but the cluster is unsharded. The setting applies only to a new cluster; to shard this one, run: trimaran ring shard");
+    } else if (settings.shape().shards() < peers.table().shape().shards()) {
+      effects.info(
+          "the cluster has "
+              + peers.table().shape().shards()
+              + " shards; --cache-shards applies only to a new cluster");
+    }
     safeguard.admitted();
     safeguard.tableChanged();
   }

@@ -9,7 +9,7 @@ import java.util.List;
 /**
  * The configuration of one node of a cluster.
  *
- * @param shape the shape of a new cluster; a joining node must match only its number of shards
+ * @param shape the shape of a new cluster
  * @param seeds the bus addresses of other nodes; a voter needs none
  * @param defaultConsistency the default consistency levels of a client connection
  * @param discardsData whether to delete data that does not belong to the cluster, instead of

@@ -30,10 +30,10 @@ import java.util.stream.IntStream;
 final class ReplicationFactor {
 
   /** The part of its limit that a node may fill, as for replacement replicas. */
-  private static final double MAX_USAGE = 0.90;
+  static final double MAX_USAGE = 0.90;
 
   /** Equal heaps yield slightly different limits. */
-  private static final double SAME_LIMIT = 0.98;
+  static final double SAME_LIMIT = 0.98;
 
   private final ClusterView view;
   private final OwnershipTable table;

@@ -104,6 +104,9 @@ final class Restore {
       return "this node's snapshot was taken from a different cluster than the snapshots of the"
           + " other nodes; restore only snapshots of one cluster, into empty directories";
     }
+    if (current != null && current.sourceShards() != backup.shards()) {
+      return "the cluster was sharded between this node's snapshot and the snapshots of the other nodes; restore only snapshots from before or from after `ring shard`, into empty directories";
+    }
     if (current == null
         ? parsedOrigin != null || hasOpened()
         : !current.isDecided() && hasOpened()) {
@@ -221,7 +224,7 @@ final class Restore {
   /** Returns whether a shard of the new cluster needs data from more than one node. */
   private boolean isSplit(RestoreState current) {
     RestoreState decided = current.decided();
-    int shards = settings.shape().shards();
+    int shards = peers.table().shape().shards();
     return IntStream.range(0, shards)
         .anyMatch(shard ->
             current.reports().values().stream()
@@ -237,7 +240,7 @@ final class Restore {
   void adopt() {
     RestoreState decided = requireNonNull(state());
     RestoreState.Report own = report();
-    int shards = settings.shape().shards();
+    int shards = peers.table().shape().shards();
     boolean keepsAll = peers.rules().has(ClusterBug.RESTORE_KEEPS_OUTDATED);
     loader.adoptBackup(
         peers.table().id(),

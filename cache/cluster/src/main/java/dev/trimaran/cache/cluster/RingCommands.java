@@ -3,7 +3,9 @@ package dev.trimaran.cache.cluster;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimaran.cache.cluster.gossip.Gossip;
+import dev.trimaran.cache.cluster.model.Message;
 import dev.trimaran.cache.cluster.ring.HashRing;
+import dev.trimaran.cache.cluster.routing.NodeQueries;
 import dev.trimaran.cache.cluster.table.ClusterShape;
 import dev.trimaran.cache.cluster.table.FailoverRecords;
 import dev.trimaran.cache.cluster.table.Member;
@@ -29,6 +31,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +39,8 @@ import org.jspecify.annotations.Nullable;
 final class RingCommands {
 
   private static final Word LOST = Word.of("LOST");
+  private static final Word PLAN = Word.of("PLAN");
+  private static final Word FORCE = Word.of("FORCE");
   private static final CommandException STANDALONE =
       new CommandException(
           "ERR this cache is not part of a cluster; start a cluster with `trimaran up`");
@@ -85,6 +90,13 @@ final class RingCommands {
                 .flags(Flag.ADMIN)
                 .docs("Changes the number of nodes that store each key.", "factor")
                 .build(call -> setFactor(call, view())))
+        .with(
+            spec("shard", -2)
+                .flags(Flag.ADMIN)
+                .docs(
+                    "Converts an unsharded cluster into a sharded one. PLAN only shows the effects.",
+                    "[PLAN|FORCE]")
+                .build(call -> shard(call, view())))
         .container();
   }
 
@@ -146,15 +158,26 @@ final class RingCommands {
     write(
         reply,
         map(
-            "version", table.version(),
-            "self", view.self().node(),
-            "copies", table.shape().copies(),
-            "unavailable", view.unavailable(),
-            "degraded", view.degraded(),
-            "moving", view.moving(),
-            "nodes", table.nodes().values().stream().map(node -> describe(view, node)).toList(),
-            "vnodes", rows,
-            "waiting", view.waits()));
+            "version",
+            table.version(),
+            "self",
+            view.self().node(),
+            "copies",
+            table.shape().copies(),
+            "unavailable",
+            view.unavailable(),
+            "degraded",
+            view.degraded(),
+            "moving",
+            view.moving(),
+            "nodes",
+            table.nodes().values().stream().map(node -> describe(view, node)).toList(),
+            "vnodes",
+            rows,
+            "waiting",
+            view.waits(),
+            "can-shard",
+            1));
   }
 
   private static Object describe(ClusterView view, NodeEntry node) {
@@ -264,7 +287,15 @@ final class RingCommands {
             "nodes",
             nodes,
             "warning",
-            NodeCount.of(table, proposal.nodes(), proposal.factor()).warning()));
+            warning(view, proposal)));
+  }
+
+  private static String warning(ClusterView view, Proposal proposal) {
+    String tooFew = NodeCount.of(view.table(), proposal.nodes(), proposal.factor()).warning();
+    boolean addsNode = proposal.nodes().size() > view.sharing().size();
+    return tooFew.isEmpty() && addsNode && !view.table().shape().slots().isSharded()
+        ? "a new node adds no capacity, because one node of an unsharded cluster stores all keys; to spread them, see trimaran ring shard --plan"
+        : tooFew;
   }
 
   /** The nodes that would store data after a change, and the replication factor. */
@@ -312,12 +343,91 @@ final class RingCommands {
     if (factor != view.table().shape().copies()) {
       boolean isRaise = factor > view.table().shape().copies();
       view.edits()
-          .awaitWithSizes(
+          .awaitAfter(
+              Message.Topic.SHARD_SIZES,
               node -> isRaise && view.metrics(node).measuresShards(),
-              sizes -> new ReplicationFactor(view, factor, sizes).command(),
+              answers -> {
+                TableCommand command =
+                    new ReplicationFactor(view, factor, NodeQueries.shardSizes(answers)).command();
+                return () -> view.edits().propose(command);
+              },
               table -> table.shape().copies() == factor);
     }
     call.reply().ok();
+  }
+
+  private static void shard(Call call, ClusterView view) {
+    boolean isPlan = call.count() == 3 && call.arguments().is(2, PLAN);
+    boolean isForced = call.count() == 3 && call.arguments().is(2, FORCE);
+    if (call.count() > 2 && !isPlan && !isForced) {
+      throw CommandErrors.SYNTAX;
+    }
+    Predicate<OwnershipTable> isSharded = table -> table.shape().slots().isSharded();
+    Predicate<NodeEntry> isAsked = node -> view.metrics(node).canShard();
+    int lastRun = view.table().lastRun();
+    if (isPlan) {
+      if (isSharded.test(view.table())) {
+        throw new CommandException("ERR the cluster is already sharded");
+      }
+      Reply reply = new Reply();
+      reply.resp3(call.reply().resp3());
+      view.edits()
+          .replyAfter(
+              Message.Topic.SHARDING,
+              isAsked,
+              answers -> {
+                write(reply, describe(view, new Sharding(view, answers)));
+                return reply;
+              });
+    } else if (!isSharded.test(view.table())) {
+      view.edits()
+          .awaitAfter(
+              Message.Topic.SHARDING,
+              isAsked,
+              answers -> {
+                if (isSharded.test(view.table())) {
+                  return () -> {}; // Another operator was faster.
+                }
+                Message.Convert request = new Sharding(view, answers).request(lastRun, isForced);
+                return () -> view.edits().propose(request);
+              },
+              isSharded);
+    }
+    call.reply().ok();
+  }
+
+  private static Object describe(ClusterView view, Sharding sharding) {
+    List<Object> nodes = new ArrayList<>();
+    for (NodeEntry node : view.table().nodes().values()) {
+      ClusterView.NodeMetrics metrics = view.metrics(node);
+      nodes.add(
+          map(
+              "name", node.name(),
+              "cluster", node.facts().cluster(),
+              "bytes", metrics.bytes(),
+              "would-store-bytes", sharding.bytesOf(node.name()),
+              "max-bytes", metrics.maxBytes()));
+    }
+    List<Object> rejected = new ArrayList<>();
+    sharding
+        .uses()
+        .forEach((use, count) ->
+            rejected.add(
+                map(
+                    "kind", use.kind().name().toLowerCase(Locale.ROOT),
+                    "command", use.command(),
+                    "library", use.library(),
+                    "count", count,
+                    "remedy", Sharding.remedy(use))));
+    return map(
+        "nodes", nodes,
+        "data-bytes", sharding.dataBytes(),
+        "capacity-before-bytes", sharding.capacityBefore(),
+        "capacity-after-bytes", sharding.capacityAfter(),
+        "capacity-with-spare-bytes", sharding.capacityWithSpare(),
+        "observed-seconds", sharding.observedMs() / 1000,
+        "rejected", rejected,
+        "obstacles", sharding.obstacles());
   }
 
   private static NodeFacts proposedNode(String name, String zone, long weight) {

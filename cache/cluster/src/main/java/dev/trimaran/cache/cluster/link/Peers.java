@@ -9,6 +9,7 @@ import dev.trimaran.cache.cluster.model.Message;
 import dev.trimaran.cache.cluster.model.MessageCodec;
 import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.model.WireReader;
+import dev.trimaran.cache.cluster.table.ClusterBug;
 import dev.trimaran.cache.cluster.table.ClusterRules;
 import dev.trimaran.cache.cluster.table.Member;
 import dev.trimaran.cache.cluster.table.NodeEntry;
@@ -282,7 +283,14 @@ public final class Peers {
     FrameKind kind = FrameKind.of(in.small());
     FrameHeader header = MessageCodec.readHeader(in);
     long version = header.tableVersion();
-    if (kind != null && (header.to() == 0 || header.to() == self.run())) {
+    // Shard 0 of a converted cluster must not be mistaken for the only shard of an unsharded one.
+    // In the other direction, the epochs reject such frames.
+    boolean isPremature =
+        kind != FrameKind.TABLE
+            && OwnershipTable.isConverted(version)
+            && !OwnershipTable.isConverted(table.version())
+            && !rules.has(ClusterBug.SHARDED_FRAMES_READ_TOO_EARLY);
+    if (kind != null && !isPremature && (header.to() == 0 || header.to() == self.run())) {
       dispatch(byRun.get(header.from()), MessageCodec.read(kind, in));
     }
     // A link's frames may be retransmissions, whose table version is outdated.

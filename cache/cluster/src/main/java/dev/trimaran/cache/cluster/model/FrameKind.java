@@ -34,7 +34,8 @@ public enum FrameKind {
   DISK_REPORT,
   /** The acknowledgement of a node that cannot write. It counts for reads, but not for writes. */
   UNWRITABLE_ACKNOWLEDGEMENT,
-  MEMORY_REPORT;
+  MEMORY_REPORT,
+  CONVERT;
 
   private static final List<FrameKind> ALL = List.of(values());
 

@@ -1,6 +1,8 @@
 package dev.trimaran.cache.cluster.model;
 
 import dev.trimaran.cache.cluster.table.OwnershipTable;
+import dev.trimaran.cache.cluster.table.TableCommand;
+import dev.trimaran.cache.core.model.Slots;
 import java.util.List;
 
 /**
@@ -105,7 +107,9 @@ public sealed interface Message {
     FUNCTION_KILL,
     FUNCTION_STATS,
     /** The size of each shard. Sent only to nodes that announce this topic in their gossip. */
-    SHARD_SIZES
+    SHARD_SIZES,
+    /** What sharding would do. Sent only to nodes that announce this topic in their gossip. */
+    SHARDING
   }
 
   /** Answers the {@link Query} with the same ID. */
@@ -150,4 +154,7 @@ public sealed interface Message {
 
   /** Says that the sender's earlier reports of being out of memory are void. Since release 2. */
   record LimitRaised() implements Message {}
+
+  /** Asks the primary of an unsharded cluster to propose {@link TableCommand.SetShards}. */
+  record Convert(Slots slots, int lastRun) implements Message {}
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.cache.cluster.table.TableCodec;
+import dev.trimaran.cache.core.model.Slots;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -92,6 +93,8 @@ public final class MessageCodec {
         yield out;
       }
       case Message.LimitRaised _ -> writeHeader(FrameKind.LIMIT_RAISED, header, out);
+      case Message.Convert(Slots slots, int lastRun) ->
+          writeHeader(FrameKind.CONVERT, header, out).number(slots.shards()).number(lastRun);
       case Message.Unused(int shard) -> writeHeader(FrameKind.UNUSED, header, out).number(shard);
     };
   }
@@ -139,6 +142,7 @@ public final class MessageCodec {
           new Message.ReplicaRequests(in.number(), list(in, () -> readReplicaRequest(in)));
       case REPLICA_DECISIONS -> new Message.ReplicaDecisions(list(in, () -> readDecision(in)));
       case LIMIT_RAISED -> new Message.LimitRaised();
+      case CONVERT -> new Message.Convert(new Slots(in.small()), in.small());
       case UNUSED -> new Message.Unused(in.small());
     };
   }

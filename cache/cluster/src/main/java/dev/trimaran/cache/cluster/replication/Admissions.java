@@ -7,6 +7,7 @@ import dev.trimaran.cache.cluster.model.Message.Purpose;
 import dev.trimaran.cache.cluster.model.Message.ReplicaRequest;
 import dev.trimaran.cache.cluster.model.Message.Verdict;
 import dev.trimaran.cache.cluster.table.Member;
+import dev.trimaran.cache.core.model.Slots;
 import dev.trimaran.cache.core.store.ShardStore;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -45,9 +46,7 @@ final class Admissions {
     this.store = store;
     this.sizes = sizes;
     byShard =
-        Stream.<Map<Member, Admission>>generate(LinkedHashMap::new)
-            .limit(store.slots().shards())
-            .toList();
+        Stream.<Map<Member, Admission>>generate(LinkedHashMap::new).limit(Slots.SHARDED).toList();
   }
 
   private @Nullable Verdict verdict(int shard, Member member) {
@@ -135,7 +134,7 @@ final class Admissions {
     long held =
         peers.table().rows().stream().filter(row -> row.inSync().contains(peers.self())).count();
     // The shares of equal nodes differ by up to one shard.
-    long bytesPerShard = store.capacityBytes() / Math.min(held + 1, byShard.size());
+    long bytesPerShard = store.capacityBytes() / Math.min(held + 1, store.slots().shards());
     toSend.forEach((peer, all) -> peer.send(new Message.ReplicaRequests(bytesPerShard, all)));
     toSend.clear();
   }

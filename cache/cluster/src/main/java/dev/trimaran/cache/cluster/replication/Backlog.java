@@ -4,6 +4,7 @@ import dev.trimaran.base.memory.HeapSizes;
 import dev.trimaran.cache.cluster.link.Link;
 import dev.trimaran.cache.cluster.model.WireReader;
 import dev.trimaran.cache.core.model.LittleEndian;
+import dev.trimaran.cache.core.model.Slots;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
@@ -22,14 +23,13 @@ final class Backlog {
   private final ArrayDeque<Chunk> chunks = new ArrayDeque<>();
 
   /** For each shard, the position before which its units must not be sent. */
-  private final long[] validFrom;
+  private final long[] validFrom = new long[Slots.SHARDED];
 
   private long bytes;
   private long nextNumber;
 
-  Backlog(long maxBytes, int shards) {
+  Backlog(long maxBytes) {
     this.maxBytes = maxBytes;
-    validFrom = new long[shards];
   }
 
   long bytes() {

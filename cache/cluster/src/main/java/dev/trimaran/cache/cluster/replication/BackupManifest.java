@@ -5,6 +5,7 @@ import dev.trimaran.cache.cluster.model.RecordKind;
 import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.model.WireReader;
 import dev.trimaran.cache.core.model.Arguments;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.Consumer;
@@ -52,7 +53,10 @@ public final class BackupManifest {
     if (kind == RecordKind.CLUSTER) {
       long id = in.fixed();
       int shards = in.small();
-      return id == 0 || (manifest != null && manifest.clusterId == id)
+      if (manifest != null && manifest.clusterId == id) {
+        return manifest.shards() < shards ? manifest.divided(shards) : manifest;
+      }
+      return id == 0
           ? manifest
           : new BackupManifest(id, shards, in.hasMore() ? in.fixed() : timeMs);
     }
@@ -60,6 +64,14 @@ public final class BackupManifest {
       manifest.track(kind, shard, in);
     }
     return manifest;
+  }
+
+  /** Returns the manifest after the source cluster has been sharded. */
+  private BackupManifest divided(int shards) {
+    BackupManifest next = new BackupManifest(clusterId, shards, takenMs);
+    Arrays.fill(next.last, last[0]);
+    next.complete.set(0, shards, complete.get(0));
+    return next;
   }
 
   private void track(RecordKind kind, int shard, WireReader in) {

@@ -9,6 +9,7 @@ import dev.trimaran.cache.cluster.table.ClusterBug;
 import dev.trimaran.cache.cluster.table.Row;
 import dev.trimaran.cache.cluster.table.TableCommand;
 import dev.trimaran.cache.core.engine.Journal;
+import dev.trimaran.cache.core.model.Slots;
 import dev.trimaran.cache.core.store.packed.View;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -68,7 +69,7 @@ public final class Primaries {
     this.peers = peers;
     this.replicaStore = replicaStore;
     notices = context.notices();
-    byShard = new Primary[replicaStore.all().size()];
+    byShard = new Primary[Slots.SHARDED];
     units = new Units(peers, replicaStore, this::of, snapshots);
     streams = new ReplicaStreams(peers, replicaStore, stamps, this);
     redundancy = new Redundancy(peers, replicaStore, context.isDead(), notices);
@@ -156,8 +157,11 @@ public final class Primaries {
     reconsider(primary);
   }
 
-  /** Ends this node's role, because another node is the primary or is about to be. */
-  void replaced(int shard) {
+  /**
+   * Ends this node's role, because another node is the primary or is about to be, or because the
+   * shard is being divided.
+   */
+  public void replaced(int shard) {
     Primary primary = byShard[shard];
     if (primary == null) {
       return;
@@ -186,6 +190,15 @@ public final class Primaries {
         && primary.localReplica().promised() > primary.epoch()
         && !primary.isClosed()) {
       reconfiguration.close(primary, Primary.State.FENCED);
+      reconsider(primary);
+    }
+  }
+
+  /** Starts to convert an unsharded cluster, if this node is its primary. */
+  public void convert(Message.Convert request) {
+    Primary primary = byShard[0];
+    if (primary != null && request.lastRun() == peers.table().lastRun()) {
+      reconfiguration.requestConversion(request);
       reconsider(primary);
     }
   }

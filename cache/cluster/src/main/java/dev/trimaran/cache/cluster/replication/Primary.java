@@ -448,7 +448,8 @@ public final class Primary {
     return reached(set, Row.quorum(set), Mark.LOGGED);
   }
 
-  private long onAllOf(List<Member> set) {
+  /** Returns the last version that all members of the set have logged. */
+  long onAllOf(List<Member> set) {
     return reached(set, set.size(), Mark.LOGGED);
   }
 

@@ -1,7 +1,5 @@
 package dev.trimaran.cache.cluster.replication;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.trimaran.cache.cluster.link.Peer;
 import dev.trimaran.cache.cluster.link.Peers;
 import dev.trimaran.cache.cluster.model.Message;
@@ -33,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>A replica is dropped only when it is outside the in-sync replica set and this primary is
  *       serving. It might otherwise be the only replica of some write. It also stays while it may
  *       be the only saved replica; see {@link ReplicaSaves}.
+ *   <li>A conversion into shards is a handover to the primary itself, and waits until all in-sync
+ *       replicas have every write. Each of them then divides the same data, and needs no resync.
  * </ol>
  */
 final class Reconfiguration {
@@ -50,6 +50,11 @@ final class Reconfiguration {
   private final SortedMap<Integer, Row> toPropose = new TreeMap<>();
   private long lastWaveMs;
 
+  /** The latest request for a conversion. It lapses unless it is repeated. */
+  private Message.@Nullable Convert conversion;
+
+  private long conversionMs;
+
   Reconfiguration(
       Peers peers,
       ReplicaStore replicaStore,
@@ -65,10 +70,20 @@ final class Reconfiguration {
     policy = new InSyncPolicy(peers, admissions);
   }
 
+  void requestConversion(Message.Convert request) {
+    conversion = request;
+    conversionMs = peers.now();
+  }
+
   /** Takes the next step for each of these primaries. */
   void step(Iterable<Primary> primaries) {
+    if (replicaStore.store.slots().isSharded()
+        || peers.now() - conversionMs > peers.rules().timeoutMs()) {
+      conversion = null;
+    }
     boolean mayHandOver =
-        peers.now() - lastWaveMs >= WAVE_INTERVAL_MS
+        conversion != null
+            || peers.now() - lastWaveMs >= WAVE_INTERVAL_MS
             || ReplicaPlacement.isStopping(peers, peers.self());
     for (Primary primary : primaries) {
       step(primary, mayHandOver);
@@ -103,7 +118,10 @@ final class Reconfiguration {
     primary.changeSetTo(policy.nextSet(primary, wanted));
     Primary.SetChange change = primary.setChange();
     if (change == null) {
-      handOver(primary, policy.successor(primary, wanted), mayHandOver);
+      handOver(
+          primary,
+          conversion != null ? peers.self() : policy.successor(primary, wanted),
+          mayHandOver);
       return;
     }
     primary.handOverTo(null);
@@ -188,8 +206,9 @@ final class Reconfiguration {
     if (successor == null || !primary.isHandingOver()) {
       return;
     }
-    if (requireNonNull(primary.replica(successor)).matched() == primary.last()
-        && primary.committed() == primary.last()) {
+    List<Member> heirs =
+        successor.equals(peers.self()) ? primary.row().inSync() : List.of(successor);
+    if (primary.onAllOf(heirs) == primary.last() && primary.committed() == primary.last()) {
       close(primary, Primary.State.HANDED_OVER);
       replicaStore.counts.handovers++;
       propose(primary, primary.row().withPrimary(successor));
@@ -205,6 +224,13 @@ final class Reconfiguration {
 
   private void propose(Primary primary, Row row) {
     primary.proposed(row);
-    toPropose.put(primary.shard(), row);
+    Primary.Handover handover = primary.handover();
+    if (conversion != null && handover != null && handover.successor().equals(peers.self())) {
+      context
+          .table()
+          .accept(new TableCommand.SetShards(conversion.slots(), conversion.lastRun(), row));
+    } else {
+      toPropose.put(primary.shard(), row);
+    }
   }
 }

@@ -82,6 +82,11 @@ public final class Redundancy {
     return sizes.measure();
   }
 
+  /** Estimates the size of each shard that an unsharded cluster would have, in bytes. */
+  public long[] measureAsSharded() {
+    return sizes.measureAsSharded();
+  }
+
   /** Answers a primary that wants to create replicas on this node. */
   public void requested(Peer from, Message.ReplicaRequests requests) {
     if (isStarted) {

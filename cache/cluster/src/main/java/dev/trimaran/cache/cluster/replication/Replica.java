@@ -64,6 +64,15 @@ public final class Replica {
     this.shard = shard;
   }
 
+  /** Returns the replica of one of the shards into which this replica's entries are divided. */
+  Replica part(int number) {
+    Replica part = new Replica(number);
+    part.last = last;
+    part.promised = promised;
+    part.enter(isComplete() ? State.COMPLETE : State.INCOMPLETE);
+    return part;
+  }
+
   public int shard() {
     return shard;
   }

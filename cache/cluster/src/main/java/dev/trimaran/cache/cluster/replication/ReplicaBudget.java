@@ -103,7 +103,7 @@ final class ReplicaBudget {
   private final ShardStore store;
   private final ReplicaSizes sizes;
   private final Notices notices;
-  private final List<Entry> entries;
+  private List<Entry> entries = List.of();
   private long releaseSentMs;
   private boolean hasDroppable;
 
@@ -116,7 +116,6 @@ final class ReplicaBudget {
     this.sizes = sizes;
     this.notices = notices;
     store = replicaStore.store;
-    entries = IntStream.range(0, store.slots().shards()).mapToObj(Entry::new).toList();
   }
 
   boolean hasNoRoomFor(int shard) {
@@ -125,6 +124,9 @@ final class ReplicaBudget {
   }
 
   void tableChanged() {
+    if (entries.size() != store.slots().shards()) {
+      entries = IntStream.range(0, store.slots().shards()).mapToObj(Entry::new).toList();
+    }
     boolean isRaised = peers.table().shape().copies() > factor;
     factor = peers.table().shape().copies();
     for (Entry entry : entries) {

@@ -84,9 +84,7 @@ public final class ReplicaLoader {
   }
 
   private void beginOwnRecords(int shards, boolean isRestoring) {
-    Checks.argument(
-        shards == replicaStore.all().size(),
-        "the directory has " + shards + " shards: start with --cache-shards " + shards);
+    replicaStore.divide(shards);
     if (!isRestoring) {
       backup = null;
       adoptOwnData();
@@ -108,22 +106,20 @@ public final class ReplicaLoader {
       in.fixed();
       replicaStore.effects(in, ShardStore.OWNED, OWN_DATA, 0);
     } else if (kind == RecordKind.UNIT) {
-      requireSameShards();
+      divideAsBackup();
       in.fixed();
       in.fixed();
       replicaStore.effects(in, shard, OWN_DATA, in.number());
     } else if (kind == RecordKind.DROP) {
-      requireSameShards();
+      divideAsBackup();
       replicaStore.store.clear(shard);
     }
   }
 
-  private void requireSameShards() {
-    if (backup != null && backup.shards() != replicaStore.all().size()) {
-      throw new IllegalArgumentException(
-          "the append-only log was written by a cluster with "
-              + backup.shards()
-              + " shards; restore from a snapshot of that cluster instead");
+  /** Unlike an entry, a unit can affect a whole shard of the cluster that wrote it. */
+  private void divideAsBackup() {
+    if (backup != null) {
+      replicaStore.divide(backup.shards());
     }
   }
 

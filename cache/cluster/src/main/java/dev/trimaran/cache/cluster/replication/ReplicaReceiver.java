@@ -90,6 +90,13 @@ public final class ReplicaReceiver implements Link.Listener {
     loading = false;
   }
 
+  /** Ends the work on the replicas that the store has just divided. */
+  public void divided() {
+    comparing.clear();
+    dropping.clear();
+    saves.divided();
+  }
+
   @Override
   public void received(Peer from, WireReader message) {
     if (loading) {
@@ -310,7 +317,8 @@ public final class ReplicaReceiver implements Link.Listener {
   public void fenced(Peer controller, Message.Fence fence) {
     List<Message.FencedReplica> states = new ArrayList<>();
     for (Message.NextEpoch next : fence.epochs()) {
-      Replica replica = replicas.of(next.shard());
+      // Until its files are loaded, the store may have other shards than the table.
+      Replica replica = loading ? new Replica(next.shard()) : replicas.of(next.shard());
       dropping.remove(replica);
       replica.promise(next.epoch());
       primaries.fenced(replica.shard());

@@ -10,6 +10,7 @@ import dev.trimaran.cache.cluster.table.Version;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -98,6 +99,13 @@ public final class ReplicaSaves {
     boolean result = hasNewUnsaved;
     hasNewUnsaved = false;
     return result;
+  }
+
+  /** The parts of an unsaved replica are unsaved too. Any other progress starts again. */
+  void divided() {
+    Optional<Progress> unsaved = arriving.values().stream().filter(Progress::needsMark).findAny();
+    arriving.clear();
+    unsaved.ifPresent(progress -> replicas.all().forEach(part -> arriving.put(part, progress)));
   }
 
   /** A primary has asked for the position of a replica, in order to bring it up to date. */

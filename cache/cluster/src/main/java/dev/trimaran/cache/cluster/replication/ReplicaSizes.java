@@ -1,5 +1,6 @@
 package dev.trimaran.cache.cluster.replication;
 
+import dev.trimaran.cache.core.model.Slots;
 import dev.trimaran.cache.core.store.ShardStore;
 import java.util.Arrays;
 import java.util.LongSummaryStatistics;
@@ -27,6 +28,9 @@ final class ReplicaSizes {
   /** {@link #measure} reads every key of a node that has at most this many. */
   private static final double MEASURED_KEYS = 500_000;
 
+  /** The sample of {@link #measureAsSharded}, during which all clients of the cluster wait. */
+  private static final double PREVIEWED_KEYS = 100_000;
+
   private record Sample(long takenMs, long keys, double averageBytes) {}
 
   private final ShardStore store;
@@ -36,7 +40,7 @@ final class ReplicaSizes {
 
   ReplicaSizes(ShardStore store) {
     this.store = store;
-    samples = new Sample[store.slots().shards()];
+    samples = new Sample[Slots.SHARDED];
     Arrays.fill(samples, new Sample(0, 0, 0));
   }
 
@@ -45,7 +49,7 @@ final class ReplicaSizes {
     if (keys == 0) {
       return 0;
     }
-    if (samples.length == 1) {
+    if (!store.slots().isSharded()) {
       return store.usedBytes();
     }
     if (interval != nowMs / INTERVAL_MS) {
@@ -70,11 +74,34 @@ final class ReplicaSizes {
    */
   long[] measure() {
     double fraction = Math.min(1, MEASURED_KEYS / Math.max(1, store.count()));
-    double[] sampled = new double[samples.length];
+    double[] sampled = new double[store.slots().shards()];
     for (int shard = 0; shard < sampled.length; shard++) {
       long keys = store.count(shard);
       sampled[shard] = keys * averageBytes(shard, (int) Math.max(SAMPLE_KEYS, fraction * keys));
     }
+    return scaled(sampled);
+  }
+
+  /** Like {@link #measure}, for the shards that the keys of an unsharded cluster would be in. */
+  long[] measureAsSharded() {
+    Slots slots = new Slots(Slots.SHARDED);
+    double[] sampled = new double[Slots.SHARDED];
+    int ranges =
+        (int) Math.ceil(store.ranges() * Math.min(1, PREVIEWED_KEYS / Math.max(1, store.count())));
+    for (int range = 0; range < ranges; range++) {
+      store.walk(
+          0,
+          range,
+          (keys, handle) ->
+              sampled[
+                      slots.shard(
+                          keys.keyArray(handle), keys.keyOffset(handle), keys.keyLength(handle))] +=
+                  keys.bytes(handle));
+    }
+    return scaled(sampled);
+  }
+
+  private long[] scaled(double[] sampled) {
     double scale = store.usedBytes() / Math.max(1, Arrays.stream(sampled).sum());
     return Arrays.stream(sampled).mapToLong(bytes -> (long) (scale * bytes)).toArray();
   }

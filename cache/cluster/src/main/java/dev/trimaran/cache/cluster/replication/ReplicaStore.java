@@ -5,14 +5,17 @@ import dev.trimaran.cache.cluster.model.RecordKind;
 import dev.trimaran.cache.cluster.model.ReplicationMemory;
 import dev.trimaran.cache.cluster.model.Wire;
 import dev.trimaran.cache.cluster.model.WireReader;
+import dev.trimaran.cache.cluster.table.OwnershipTable;
 import dev.trimaran.cache.cluster.table.Version;
 import dev.trimaran.cache.core.commands.dump.EntryRequests;
 import dev.trimaran.cache.core.engine.RoutedEngine;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandException;
+import dev.trimaran.cache.core.model.Slots;
 import dev.trimaran.cache.core.store.ShardStore;
 import dev.trimaran.cache.core.store.keyspace.DatabaseKey;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 
@@ -34,7 +37,7 @@ public final class ReplicaStore {
   final ReplicationMemory memory;
   final Backlog backlog;
   final ReplicationCounts counts = new ReplicationCounts();
-  private final List<Replica> all;
+  private List<Replica> all;
   private Arguments effect = new Arguments();
   private final Wire record = new Wire();
   private final ReplicaLoader loader = new ReplicaLoader(this);
@@ -55,7 +58,7 @@ public final class ReplicaStore {
     this.engine = engine;
     this.storage = storage;
     all = IntStream.range(0, store.slots().shards()).mapToObj(Replica::new).toList();
-    backlog = new Backlog(backlogBytes, all.size());
+    backlog = new Backlog(backlogBytes);
   }
 
   public Replica of(int shard) {
@@ -64,6 +67,36 @@ public final class ReplicaStore {
 
   List<Replica> all() {
     return all;
+  }
+
+  /**
+   * Changes the number of shards, without a record. Each part of an unsharded replica continues
+   * from that replica's version. Any other change is only for data that is not a replica of this
+   * cluster.
+   */
+  void divide(int shards) {
+    if (shards != all.size()) {
+      IntFunction<Replica> replicas = all.size() == 1 ? all.getFirst()::part : Replica::new;
+      all = IntStream.range(0, shards).mapToObj(replicas).toList();
+      backlog.forget(0);
+      store.divide(new Slots(shards));
+    }
+  }
+
+  /**
+   * Divides the entries as a table does. The replicas promise its epochs, because the units of an
+   * earlier epoch may change keys of any shard.
+   */
+  public void divideAs(OwnershipTable table) {
+    divide(table.shape().shards());
+    all.forEach(replica -> replica.promise(table.row(replica.shard()).epoch()));
+    storage.replaced();
+  }
+
+  /** Returns whether the files had replicas of more shards than a table has. */
+  public boolean isDividedFurtherThan(OwnershipTable table) {
+    return all.size() > table.shape().shards()
+        && all.stream().anyMatch(replica -> replica.last() != 0);
   }
 
   public ReplicationCounts counts() {
@@ -223,7 +256,7 @@ public final class ReplicaStore {
     return loader;
   }
 
-  /** Logs that all following records belong to this cluster. */
+  /** Logs that all following records belong to this cluster, and to the current shards. */
   public void join(long id) {
     clusterId = id;
     Wire mark = clusterRecord();

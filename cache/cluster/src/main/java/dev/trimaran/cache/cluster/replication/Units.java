@@ -15,7 +15,6 @@ import dev.trimaran.cache.core.commands.spec.KeyPositions;
 import dev.trimaran.cache.core.engine.Journal;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandException;
-import dev.trimaran.cache.core.model.Slots;
 import dev.trimaran.cache.core.store.ShardStore;
 import dev.trimaran.cache.core.store.keyspace.DatabaseKey;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
@@ -41,7 +40,7 @@ public final class Units implements Journal {
   private final ReplicaStore replicaStore;
   private final IntFunction<@Nullable Primary> primaries;
   private final Journal snapshots;
-  private final Slots slots;
+
   private final List<Primary> open = new ArrayList<>();
   private final Set<Resync> touched = new LinkedHashSet<>();
   private final View key = new View();
@@ -68,7 +67,6 @@ public final class Units implements Journal {
     this.replicaStore = replicaStore;
     this.primaries = primaries;
     this.snapshots = snapshots;
-    slots = replicaStore.store.slots();
   }
 
   /** Starts a request for a shard. {@link #commit} must follow. */
@@ -85,7 +83,7 @@ public final class Units implements Journal {
   }
 
   private @Nullable Primary primaryOf(View of) {
-    return primaries.apply(slots.shard(of.array(), of.offset(), of.length()));
+    return primaries.apply(replicaStore.store.slots().shard(of.array(), of.offset(), of.length()));
   }
 
   @Override

@@ -1,5 +1,7 @@
 package dev.trimaran.cache.cluster.routing;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.trimaran.base.Checks;
 import dev.trimaran.cache.cluster.link.Link;
 import dev.trimaran.cache.cluster.link.Peer;
@@ -12,10 +14,12 @@ import dev.trimaran.cache.core.commands.pubsub.SubscriptionKind;
 import dev.trimaran.cache.core.commands.server.Monitors;
 import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.commands.spec.Flag;
+import dev.trimaran.cache.core.commands.spec.KeyPositions;
 import dev.trimaran.cache.core.engine.NodeActivity;
 import dev.trimaran.cache.core.engine.OtherNodes;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.Name;
+import dev.trimaran.cache.core.model.Word;
 import dev.trimaran.cache.core.protocol.reply.ClientBudget;
 import dev.trimaran.cache.core.protocol.session.Consistency;
 import dev.trimaran.cache.core.protocol.session.Session;
@@ -47,6 +51,13 @@ final class Broadcasts implements OtherNodes, PubSub.Relay, Monitors.Relay {
 
   private static final List<PubSub.Audience> AUDIENCES = List.of(PubSub.Audience.values());
 
+  /** The index of a script's first key, after the command, the script and the number of keys. */
+  private static final int FIRST_KEY = 3;
+
+  private static final Word ZERO = Word.of("0");
+
+  private final View declaredKey = new View();
+  private final View usedKey = new View();
   private final Router router;
   private final Peers peers;
   private final NodeActivity activity;
@@ -317,7 +328,7 @@ final class Broadcasts implements OtherNodes, PubSub.Relay, Monitors.Relay {
 
   @Override
   public boolean isSharded() {
-    return router.slots.isSharded();
+    return router.slots().isSharded();
   }
 
   @Override
@@ -328,14 +339,39 @@ final class Broadcasts implements OtherNodes, PubSub.Relay, Monitors.Relay {
   @Override
   public void checkInScript(Arguments script, CommandSpec spec, Arguments request) {
     Route route = Route.of(spec, request);
-    if (route == Route.REFUSED || (route == Route.DATABASE && isSharded())) {
+    if (route == Route.REFUSED) {
       throw ClusterErrors.NOT_IN_A_CLUSTER;
     }
-    int slot =
-        isSharded() && route != Route.SHARD ? RequestSlots.of(spec, request) : RequestSlots.NONE;
-    if (slot != RequestSlots.NONE
-        && (script.text(2).equals("0") || slot != RequestSlots.of(script, 3))) {
-      throw ClusterErrors.FOREIGN_KEY;
+    if (route != Route.DATABASE && (route == Route.SHARD || staysInSlot(script, spec, request))) {
+      return;
     }
+    if (isSharded()) {
+      throw route == Route.DATABASE ? ClusterErrors.NOT_IN_A_CLUSTER : ClusterErrors.FOREIGN_KEY;
+    }
+    CommandSpec caller = requireNonNull(router.routed.find(script));
+    if (RequestSlots.of(caller, script) != RequestSlots.SEVERAL) { // That is counted as a command.
+      router.audit.countScript(caller, script, router.engine.current().session());
+    }
+  }
+
+  /** Returns whether a script's request uses only the slot of the script's first key. */
+  private boolean staysInSlot(Arguments script, CommandSpec spec, Arguments request) {
+    boolean hasKeys = script.count() > FIRST_KEY && !script.is(FIRST_KEY - 1, ZERO);
+    if (hasKeys
+        && KeyPositions.hasSingleKey(spec)
+        && declaredKey
+            .of(script, FIRST_KEY)
+            .contentEquals(usedKey.of(request, KeyPositions.first(spec, request)))) {
+      return true; // The usual case needs no checksum.
+    }
+    int slot = RequestSlots.of(spec, request);
+    return slot == RequestSlots.NONE || (hasKeys && slot == RequestSlots.of(script, FIRST_KEY));
+  }
+
+  @Override
+  public String growthAdvice() {
+    return isSharded()
+        ? " To add memory, add a node: trimaran ring add."
+        : " To use the memory of all nodes, shard the cluster: trimaran ring shard --plan.";
   }
 }

@@ -53,11 +53,22 @@ final class ClusterErrors {
           "ERR the users and functions of a cluster are limited to 1 MiB in total; remove some of"
               + " them");
 
+  static final CommandException JUST_SHARDED =
+      new CommandException(
+          "TRYAGAIN the cluster was sharded before this command ran; send it again");
+
   private ClusterErrors() {}
 
   static CommandException moved(int slot, NodeFacts to) {
     String address = to.cluster().replace("[", "").replace("]", "");
     return new CommandException("MOVED " + slot + " " + address);
+  }
+
+  static CommandException crossSlotOnPlainPort(NodeFacts node) {
+    return new CommandException(
+        CROSS_SLOT.text()
+            + ". Give the keys the same {hash tag}, or use a Redis Cluster client that supports this command across slots, on the cluster port "
+            + node.cluster());
   }
 
   static byte[] bytes(CommandException error) {

@@ -85,7 +85,8 @@ public final class CommandScopes {
         "acl|dryrun acl|getuser acl|list acl|users function|dump function|list"
             + " cluster|addslots cluster|info cluster|meet cluster|nodes cluster|replicas"
             + " cluster|reset cluster|shards cluster|slots"
-            + " ring|add ring|lookup ring|plan ring|remove ring|replication-factor");
+            + " ring|add ring|lookup ring|plan ring|remove ring|replication-factor"
+            + " ring|shard");
     // Messages reach the subscribers of all nodes.
     cluster(Route.LOCAL, "publish subscribe psubscribe unsubscribe punsubscribe sunsubscribe");
     add(new Row(Route.SHARD, Scope.CLUSTER, Scope.KEY, ""), "spublish ssubscribe");

@@ -1,5 +1,6 @@
 package dev.trimaran.cache.cluster.routing;
 
+import dev.trimaran.cache.cluster.link.Peer;
 import dev.trimaran.cache.cluster.table.Row;
 import dev.trimaran.cache.core.commands.spec.CommandSpec;
 import dev.trimaran.cache.core.engine.Client;
@@ -33,7 +34,7 @@ public final class ConnectedClient extends RoutedClient {
 
   final Forwarding forwarding = new Forwarding(this);
   final OpenTransaction transaction = new OpenTransaction();
-  final WrittenShards written = new WrittenShards(peers, router.slots.shards());
+  final WrittenShards written = new WrittenShards(peers, router.slots().shards());
 
   private final KeylessCommands keyless;
   private final KeyedCommands keyed;
@@ -225,6 +226,18 @@ public final class ConnectedClient extends RoutedClient {
         || rows.stream().anyMatch(row -> !row.primary().node().equals(first));
   }
 
+  /** Returns whether a command with keys of several slots is sent in parts instead of rejected. */
+  boolean splits(Route route) {
+    return !redirects && (route == Route.SPLIT || route == Route.POP);
+  }
+
+  CommandException crossSlotError() {
+    Peer self = peers.of(peers.self());
+    return redirects || self == null
+        ? ClusterErrors.CROSS_SLOT
+        : ClusterErrors.crossSlotOnPlainPort(self.facts());
+  }
+
   /** Answers a request with an error, without running it. Always returns true. */
   boolean reject(Arguments request, CommandException error) {
     boolean wasQueueing = isInTransaction();
@@ -234,6 +247,13 @@ public final class ConnectedClient extends RoutedClient {
     }
     answerStaged();
     return true;
+  }
+
+  /** Converts the state that refers to the only shard of an unsharded cluster. */
+  void divided() {
+    queue.forEach(PendingRequest::markUnsharded);
+    transaction.divided();
+    written.divided(router.slots().shards());
   }
 
   void endTransaction() {

@@ -42,7 +42,7 @@ final class DatabaseCommands {
     client = scatter.client;
     spec = scatter.spec;
     request = scatter.request;
-    slots = client.router.slots;
+    slots = client.router.slots();
     reply = scatter.reply;
   }
 
@@ -96,6 +96,10 @@ final class DatabaseCommands {
   /** Continues with the next shard until it has found the requested number of keys. */
   private void scan(String cursor, List<byte[]> found) {
     boolean isNumber = cursor.matches("[0-9]{1,18}");
+    if (isNumber && slots.isSharded() && ShardStore.isUnshardedCursor(Long.parseLong(cursor))) {
+      scan("0", found);
+      return;
+    }
     int from = isNumber && slots.isSharded() ? ShardStore.shardOfCursor(Long.parseLong(cursor)) : 0;
     // On the cluster port, finish a shard even if another node has become its primary.
     boolean isBegun =

@@ -87,7 +87,8 @@ final class Forwarding {
                   session.noTouch(),
                   session.wantsExport(),
                   client.consistency(),
-                  client.transaction.number())
+                  client.transaction.number(),
+                  session.library())
               .encode();
     }
     return context;
@@ -222,7 +223,9 @@ final class Forwarding {
       oldest.done(nullArray());
       return;
     }
-    if (endIfCancelled(oldest) || isOvertaken(oldest)) {
+    if (endIfCancelled(oldest)
+        || isOvertaken(oldest)
+        || (oldest.isUnsharded() && !Rerouting.findShard(client, oldest))) {
       return;
     }
     int shard = oldest.shard();

@@ -43,14 +43,34 @@ final class KeyedCommands {
   boolean begin(CommandSpec spec, Arguments request, Route route) {
     int slot = route == Route.WATCH ? withTransaction(slot(spec, request)) : slot(spec, request);
     if (slot >= 0) {
-      return atSlot(slot, spec, request);
+      boolean hasStarted = atSlot(slot, spec, request);
+      if (hasStarted && !router.slots().isSharded() && !KeyPositions.hasSingleKey(spec)) {
+        audit(spec, request, route);
+      }
+      return hasStarted;
     }
     if (slot == RequestSlots.NONE) {
       return keyless.local(spec, request, Route.LOCAL);
     }
-    return !client.redirects && (route == Route.SPLIT || route == Route.POP)
+    return client.splits(route)
         ? keyless.scatter(spec, request, route)
-        : client.reject(request, ClusterErrors.CROSS_SLOT);
+        : client.reject(request, client.crossSlotError());
+  }
+
+  /** Counts a command of an unsharded cluster if a sharded cluster would reject it. */
+  private void audit(CommandSpec spec, Arguments request, Route route) {
+    if (route == Route.WATCH) {
+      auditInTransaction(spec, request);
+    } else if (!client.splits(route) && RequestSlots.of(spec, request) == RequestSlots.SEVERAL) {
+      router.audit.count(ShardingAudit.Kind.COMMAND, spec, request, client.client.session());
+    }
+  }
+
+  private void auditInTransaction(CommandSpec spec, Arguments request) {
+    if (!router.slots().isSharded()
+        && transaction.crossesSlots(RequestSlots.inTransaction(spec, request))) {
+      router.audit.count(ShardingAudit.Kind.TRANSACTION, spec, request, client.client.session());
+    }
   }
 
   /**
@@ -89,6 +109,7 @@ final class KeyedCommands {
       return client.reject(request, error);
     }
     transaction.queued(slot, Route.mayWrite(spec), needsConnection);
+    auditInTransaction(spec, request);
     if (spec.name().equals("script|load")) {
       transaction.queuedScriptLoad();
     }
@@ -105,14 +126,17 @@ final class KeyedCommands {
     if (transaction.takeUnsharedScripts() && !router.routed.willAbort(client.client)) {
       router.settings.commands().beforeExec(client);
     }
-    return slot == RequestSlots.NONE || router.routed.willAbort(client.client)
-        ? keyless.local(spec, request, Route.LOCAL)
+    if (slot == RequestSlots.NONE || router.routed.willAbort(client.client)) {
+      return keyless.local(spec, request, Route.LOCAL);
+    }
+    return slot == RequestSlots.SEVERAL
+        ? client.reject(request, client.crossSlotError())
         : atSlot(slot, spec, request);
   }
 
   /** Runs a request here, forwards it or redirects it, depending on the primary of its slot. */
   boolean atSlot(int slot, CommandSpec spec, Arguments request) {
-    int shard = router.slots.shard(slot);
+    int shard = router.slots().shard(slot);
     Peer owner = router.owner(shard);
     Primary primary = router.primaries.of(shard);
     if (owner == null || (owner.isSelf() && (primary == null || !primary.serves()))) {
@@ -230,18 +254,18 @@ final class KeyedCommands {
   /** Returns the error for a slot that this connection cannot use, or null. */
   private @Nullable CommandException misdirection(int slot, boolean writes) {
     if (slot == RequestSlots.SEVERAL) {
-      return ClusterErrors.CROSS_SLOT;
+      return client.crossSlotError();
     }
     Peer owner =
         slot >= 0 && client.isLimitedToOwnSlots(writes)
-            ? router.owner(router.slots.shard(slot))
+            ? router.owner(router.slots().shard(slot))
             : null;
     return owner == null || owner.isSelf() ? null : ClusterErrors.moved(slot, owner.facts());
   }
 
   /** In an unsharded cluster all slots have one primary, so only {@code MOVED} needs the slot. */
   private int slot(CommandSpec spec, Arguments request) {
-    if (router.slots.isSharded()) {
+    if (router.slots().isSharded()) {
       return RequestSlots.of(spec, request);
     }
     int first = client.redirects ? KeyPositions.first(spec, request) : 0;
@@ -249,11 +273,11 @@ final class KeyedCommands {
   }
 
   private int withTransaction(int slot) {
-    boolean keepsSlot = !router.slots.isSharded() && transaction.slot() != RequestSlots.NONE;
+    boolean keepsSlot = !router.slots().isSharded() && transaction.slot() != RequestSlots.NONE;
     return keepsSlot ? transaction.slot() : RequestSlots.join(transaction.slot(), slot);
   }
 
   private int epoch(int slot) {
-    return router.peers.table().row(router.slots.shard(slot)).epoch();
+    return router.peers.table().row(router.slots().shard(slot)).epoch();
   }
 }

@@ -34,11 +34,11 @@ final class KeylessCommands {
   /** Starts a request of an authenticated client, outside a transaction. */
   boolean begin(CommandSpec spec, Arguments request, Route route) {
     boolean isPerNode =
-        router.slots.isSharded()
+        router.slots().isSharded()
             || client.isLimitedToOwnSlots(route != Route.DATABASE || spec.is(Flag.WRITE));
     return switch (route) {
       case DATABASE -> isPerNode ? scatter(spec, request, route) : client.atSlot(0, spec, request);
-      case NODE_DATA -> isPerNode ? onThisNode(spec, request) : client.atSlot(0, spec, request);
+      case NODE_DATA -> isPerNode ? onThisNode(spec, request) : onOnlyPrimary(spec, request);
       case WAIT ->
           router.peers.hasJoined() && DatabaseCommands.isValidWait(spec, request)
               ? scatter(spec, request, route)
@@ -71,7 +71,7 @@ final class KeylessCommands {
     return switch (route) {
       case REFUSED, DEFINITION, NODE_DATA -> false;
       case BROADCAST -> !spec.name().equals("config|set") && !spec.name().equals("script|flush");
-      case DATABASE -> !router.slots.isSharded();
+      case DATABASE -> !router.slots().isSharded();
       default -> true;
     };
   }
@@ -179,6 +179,14 @@ final class KeylessCommands {
         : local(spec, request, Route.LOCAL);
   }
 
+  private boolean onOnlyPrimary(CommandSpec spec, Arguments request) {
+    boolean hasStarted = client.atSlot(0, spec, request);
+    if (hasStarted && spec.name().equals("sync")) {
+      router.audit.count(ShardingAudit.Kind.EXPORT, spec, request, client.client.session());
+    }
+    return hasStarted;
+  }
+
   /** Starts a request that is sent to several shards or nodes. */
   boolean scatter(CommandSpec spec, Arguments request, Route route) {
     if (!router.peers.hasJoined()) {
@@ -193,7 +201,7 @@ final class KeylessCommands {
     long copies =
         switch (route) {
           case SPLIT, POP -> 1;
-          case DATABASE, WAIT -> router.slots.shards();
+          case DATABASE, WAIT -> router.slots().shards();
           default -> router.peers.all().size();
         };
     if (request.span() > RoutedClient.MAX_COPIED_BYTES
@@ -202,7 +210,14 @@ final class KeylessCommands {
     }
     boolean silent = router.routed.dropsReply(client.client);
     if (client.admit(request)) {
-      new Scatter(client, spec, request.detached(), silent).begin(route);
+      new Scatter(
+              client,
+              spec,
+              request.detached(),
+              silent,
+              client.forwarding.context(),
+              client.startedMs())
+          .begin(route);
     }
     return true;
   }

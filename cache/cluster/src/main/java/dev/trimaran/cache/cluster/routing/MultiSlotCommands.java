@@ -32,7 +32,7 @@ final class MultiSlotCommands {
     client = scatter.client;
     spec = scatter.spec;
     request = scatter.request;
-    slots = client.router.slots;
+    slots = client.router.slots();
     reply = scatter.reply;
   }
 

@@ -113,14 +113,10 @@ public final class NodeQueries {
     return ask(topic, resp3, List.copyOf(peers.all()));
   }
 
-  Poll askForShardSizes(List<Peer> asked) {
-    return ask(Message.Topic.SHARD_SIZES, false, asked);
-  }
-
   /** Returns the size of each shard in bytes, if one of its in-sync replicas has reported it. */
-  static Map<Integer, Long> shardSizes(Poll poll) {
+  public static Map<Integer, Long> shardSizes(List<byte[]> answers) {
     Map<Integer, Long> sizes = new HashMap<>();
-    for (byte[] answer : poll.answers) {
+    for (byte[] answer : answers) {
       for (WireReader in = new WireReader(answer); in.hasMore(); ) {
         sizes.merge(in.small(), in.number(), Math::max);
       }
@@ -139,7 +135,7 @@ public final class NodeQueries {
     return out.copy();
   }
 
-  private Poll ask(Message.Topic topic, boolean resp3, List<Peer> asked) {
+  Poll ask(Message.Topic topic, boolean resp3, List<Peer> asked) {
     Poll poll = new Poll(new Message.Query(++lastId, topic, resp3), asked);
     polls.put(lastId, poll);
     poll.send();
@@ -227,6 +223,7 @@ public final class NodeQueries {
           case FUNCTION_KILL -> run(query, Arguments.of("FUNCTION", "KILL"));
           case FUNCTION_STATS -> run(query, Arguments.of("FUNCTION", "STATS"));
           case SHARD_SIZES -> encodeShardSizes();
+          case SHARDING -> ShardingReport.of(router).encode();
         };
     return new Message.Answer(query.id(), payload);
   }

@@ -8,6 +8,10 @@ final class OpenTransaction {
 
   private long number;
   private int slot = RequestSlots.NONE;
+
+  /** In an unsharded cluster, the value that {@link #slot} would have in a sharded one. */
+  private int shardedSlot = RequestSlots.NONE;
+
   private int watches;
   private int watchEpoch;
   private boolean writes;
@@ -19,7 +23,10 @@ final class OpenTransaction {
     return number;
   }
 
-  /** Returns the slot of all watched and queued keys, or {@link RequestSlots#NONE}. */
+  /**
+   * Returns the slot of all watched and queued keys, or {@link RequestSlots#NONE}. A transaction
+   * that began before the cluster was sharded can also have {@link RequestSlots#SEVERAL}.
+   */
   int slot() {
     return slot;
   }
@@ -53,6 +60,17 @@ final class OpenTransaction {
     needsConnection |= onConnection;
   }
 
+  /** Adds a command's slot to {@link #shardedSlot}. Returns whether it is the first to conflict. */
+  boolean crossesSlots(int ofCommand) {
+    int before = shardedSlot;
+    shardedSlot = RequestSlots.join(before, ofCommand);
+    return shardedSlot != before && shardedSlot == RequestSlots.SEVERAL;
+  }
+
+  void divided() {
+    slot = shardedSlot;
+  }
+
   void queuedScriptLoad() {
     hasUnsharedScripts = true;
   }
@@ -70,6 +88,7 @@ final class OpenTransaction {
   void end() {
     number++;
     slot = RequestSlots.NONE;
+    shardedSlot = RequestSlots.NONE;
     watches = 0;
     writes = false;
     needsConnection = false;

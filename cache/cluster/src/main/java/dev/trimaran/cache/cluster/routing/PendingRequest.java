@@ -74,7 +74,7 @@ final class PendingRequest {
     boolean isMet(PendingRequest request);
   }
 
-  private final int shard;
+  private int shard;
   private final long sinceMs;
   private final boolean writes;
   private State state = State.UNSENT;
@@ -95,6 +95,9 @@ final class PendingRequest {
 
   /** Holds a long reply, which shares its memory with equal replies to other clients. */
   private @Nullable Reply buffer;
+
+  /** Whether the request was routed before the cluster was sharded, so that its shard is void. */
+  private boolean unsharded;
 
   // Properties that are set once and never cleared.
   private boolean blocking;
@@ -234,6 +237,20 @@ final class PendingRequest {
   /** Marks a blocking {@code XREAD} that contains {@code $}. */
   void markRelative() {
     position = Position.RELATIVE;
+  }
+
+  void markUnsharded() {
+    unsharded = shard != NO_SHARD;
+  }
+
+  boolean isUnsharded() {
+    return unsharded;
+  }
+
+  /** Gives an {@linkplain #isUnsharded unsharded} request its new shard. */
+  void moveTo(int newShard) {
+    shard = newShard;
+    unsharded = false;
   }
 
   void charge(long bytes, long counted) {

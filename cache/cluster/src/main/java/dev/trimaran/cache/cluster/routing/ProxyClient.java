@@ -233,6 +233,7 @@ final class ProxyClient extends RoutedClient {
       user = next.user();
       address = next.address();
       session.name(next.name());
+      session.library(next.library());
       session.database(next.database());
       staged.resp3(next.resp3());
       session.noTouch(next.noTouch());

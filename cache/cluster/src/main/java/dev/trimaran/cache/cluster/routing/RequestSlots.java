@@ -38,6 +38,15 @@ final class RequestSlots {
     return spec.name().startsWith("sort") ? join(slot, ofPatterns(request)) : slot;
   }
 
+  /** Returns the slot of a command in a transaction, where it cannot be sent in parts. */
+  static int inTransaction(CommandSpec spec, Arguments request) {
+    return switch (Route.of(spec, request)) {
+      case DATABASE -> SEVERAL;
+      case KEYS, SPLIT, POP, WATCH -> of(spec, request);
+      default -> NONE;
+    };
+  }
+
   static int of(Arguments request, int index) {
     return Slots.of(request.array(), request.offset(index), request.length(index));
   }

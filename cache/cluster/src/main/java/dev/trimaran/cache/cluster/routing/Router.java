@@ -58,7 +58,7 @@ public final class Router implements Link.Listener {
   final Primaries primaries;
   final Units units;
   final ShardStore store;
-  final Slots slots;
+
   final Consistency defaultConsistency;
   final Randomness randomness;
   final ClientBudget budget;
@@ -68,6 +68,7 @@ public final class Router implements Link.Listener {
   final TableEdits edits;
   final ClusterSettings settings;
   final Broadcasts broadcasts;
+  final ShardingAudit audit;
   private final NodeQueries queries;
   private final Supplier<Reply> replies;
   private final Map<Long, ConnectedClient> connected = new LinkedHashMap<>();
@@ -111,18 +112,19 @@ public final class Router implements Link.Listener {
     this.primaries = primaries;
     routed = engine.routed();
     units = primaries.units();
-    slots = store.slots();
+
     defaultConsistency = context.defaultConsistency();
     randomness = context.randomness();
     replies = context.replies();
     budget = replies.get().budget();
-    downSinceMs = new long[slots.shards()];
-    downSeenMs = new long[slots.shards()];
+    downSinceMs = new long[Slots.SHARDED];
+    downSeenMs = new long[Slots.SHARDED];
     conditions = new ReplyConditions(peers, primaries, store);
     edits = new TableEdits(this, context.table());
     settings = new ClusterSettings(this, context.notices());
     positions = new StreamPositions(peers, store);
     scripts = new ScriptExchange(routed.scripts());
+    audit = new ShardingAudit(peers::now);
     broadcasts = new Broadcasts(this);
     queries = new NodeQueries(this);
     routed.connect(broadcasts, broadcasts);
@@ -143,6 +145,10 @@ public final class Router implements Link.Listener {
 
   public int proxies() {
     return (int) proxies.stream().count();
+  }
+
+  Slots slots() {
+    return store.slots();
   }
 
   Reply newReply() {
@@ -170,6 +176,7 @@ public final class Router implements Link.Listener {
   /** Runs a request on the engine, and passes its changes to replication. */
   Outcome run(RoutedClient client, Arguments request) {
     running = client.client.session().id();
+    audit.beginRequest();
     Outcome outcome = routed.run(client.client, request, client.staged, peers.wallMs());
     units.commit();
     running = 0;
@@ -259,6 +266,11 @@ public final class Router implements Link.Listener {
       routed.invalidateTracked();
     }
     reviewsBlocked = true;
+  }
+
+  /** Called when the store has been divided into other shards. */
+  public void divided() {
+    connected.values().forEach(ConnectedClient::divided);
   }
 
   /** Called when this node stops being the primary of a shard. */

@@ -47,13 +47,19 @@ final class Scatter {
   /** The time before which the replies are not merged. */
   private long notBeforeMs = Long.MIN_VALUE;
 
-  Scatter(ConnectedClient client, CommandSpec spec, Arguments request, boolean silent) {
+  Scatter(
+      ConnectedClient client,
+      CommandSpec spec,
+      Arguments request,
+      boolean silent,
+      byte[] context,
+      long beganMs) {
     this.client = client;
     this.spec = spec;
     this.request = request;
     this.silent = silent;
-    context = client.forwarding.context();
-    beganMs = client.startedMs();
+    this.context = context;
+    this.beganMs = beganMs;
     reply.resp3(client.staged.resp3());
   }
 

@@ -10,6 +10,7 @@ import dev.trimaran.cache.core.protocol.session.Consistency;
  *
  * @param name the name set by {@code CLIENT SETNAME}
  * @param transaction a number that changes whenever the client's watched keys are forgotten
+ * @param library the name of the client library, which release 0.8.0 neither sends nor reads
  */
 record SessionContext(
     String user,
@@ -20,7 +21,8 @@ record SessionContext(
     boolean noTouch,
     boolean wantsExport,
     Consistency consistency,
-    long transaction) {
+    long transaction,
+    String library) {
 
   static SessionContext decode(byte[] bytes) {
     WireReader in = new WireReader(bytes);
@@ -34,13 +36,14 @@ record SessionContext(
         in.flag(),
         in.flag(),
         new Consistency(levels[in.small()], levels[in.small()]),
-        in.number());
+        in.number(),
+        in.hasMore() ? in.text() : "");
   }
 
   byte[] encode() {
     Wire out = new Wire().text(user).text(address).text(name);
     out.number(database).flag(resp3).flag(noTouch).flag(wantsExport);
     out.number(consistency.write().ordinal()).number(consistency.read().ordinal());
-    return out.number(transaction).copy();
+    return out.number(transaction).text(library).copy();
   }
 }

@@ -8,6 +8,7 @@ import dev.trimaran.cache.core.commands.spec.KeyPositions;
 import dev.trimaran.cache.core.commands.stream.RelativeIds;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.model.CommandException;
+import dev.trimaran.cache.core.model.Slots;
 import dev.trimaran.cache.core.store.ShardStore;
 import dev.trimaran.cache.core.store.packed.View;
 
@@ -48,12 +49,12 @@ final class StreamPositions {
   StreamPositions(Peers peers, ShardStore store) {
     this.peers = peers;
     this.store = store;
-    epochs = new int[store.slots().shards()];
+    epochs = new int[Slots.SHARDED];
     epochSinceMs = new long[epochs.length];
   }
 
   void tableChanged() {
-    for (int shard = 0; shard < epochs.length; shard++) {
+    for (int shard = 0; shard < peers.table().rows().size(); shard++) {
       int epoch = peers.table().row(shard).epoch();
       if (epochs[shard] != epoch) {
         epochs[shard] = epoch;

@@ -2,12 +2,13 @@ package dev.trimaran.cache.cluster.routing;
 
 import dev.trimaran.cache.cluster.link.Peer;
 import dev.trimaran.cache.cluster.link.Peers;
+import dev.trimaran.cache.cluster.model.Message;
 import dev.trimaran.cache.cluster.table.NodeEntry;
 import dev.trimaran.cache.cluster.table.OwnershipTable;
 import dev.trimaran.cache.cluster.table.TableCommand;
 import dev.trimaran.cache.core.model.CommandException;
+import dev.trimaran.cache.core.protocol.reply.Reply;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.function.Consumer;
@@ -38,43 +39,82 @@ public final class TableEdits {
 
   /** Proposes a table command, and delays the reply to the running command until it is done. */
   public void await(TableCommand command, Predicate<OwnershipTable> isDone) {
-    ofRunningCommand = new Edit(_ -> command, isDone, () -> null, () -> {});
+    ofRunningCommand = new Edit(() -> proposals.accept(command), isDone, () -> null, () -> {});
   }
 
   /**
-   * Like {@link #await}, but first asks some nodes for the sizes of their shards.
+   * Like {@link #await}, but first sends a query to some nodes.
    *
-   * @param command gets the reported bytes by shard, and may throw the error to reply with
+   * @param proposal gets the answers and returns the action that proposes the change, or throws the
+   *     error to reply with
    */
-  public void awaitWithSizes(
+  public void awaitAfter(
+      Message.Topic topic,
       Predicate<NodeEntry> isAsked,
-      Function<Map<Integer, Long>, TableCommand> command,
+      Function<List<byte[]>, Runnable> proposal,
       Predicate<OwnershipTable> isDone) {
+    afterQuery(
+        topic, isAsked, answers -> new Edit(proposal.apply(answers), isDone, () -> null, () -> {}));
+  }
+
+  /**
+   * Replaces the reply to the running command with one that is built from the answers to a query.
+   */
+  public void replyAfter(
+      Message.Topic topic, Predicate<NodeEntry> isAsked, Function<List<byte[]>, Reply> reply) {
+    afterQuery(
+        topic,
+        isAsked,
+        answers -> {
+          Reply built = reply.apply(answers);
+          return request -> {
+            request.done(built.copy(0, built.length()));
+            return true;
+          };
+        });
+  }
+
+  private void afterQuery(
+      Message.Topic topic,
+      Predicate<NodeEntry> isAsked,
+      Function<List<byte[]>, PendingRequest.Condition> then) {
     List<Peer> asked =
         peers.table().nodes().values().stream()
             .filter(isAsked)
             .map(node -> peers.of(node.member()))
             .filter(Objects::nonNull)
             .toList();
-    NodeQueries.Poll poll = router.queries().askForShardSizes(asked);
+    NodeQueries.Poll poll = router.queries().ask(topic, false, asked);
     ofRunningCommand =
         new PendingRequest.Condition() {
-          private @Nullable Edit edit;
+          private PendingRequest.@Nullable Condition next;
 
           @Override
           public boolean isMet(PendingRequest request) {
-            if (edit == null && poll.isComplete()) {
+            if (next == null && poll.isComplete()) {
               try {
-                TableCommand change = command.apply(NodeQueries.shardSizes(poll));
-                edit = new Edit(_ -> change, isDone, () -> null, () -> {});
+                next = then.apply(poll.answers());
               } catch (CommandException e) {
                 request.fail(e);
                 return true;
               }
             }
-            return edit != null && edit.isMet(request);
+            return next != null && next.isMet(request);
           }
         };
+  }
+
+  /** Proposes a command once. */
+  public void propose(TableCommand command) {
+    proposals.accept(command);
+  }
+
+  /** Asks the primary of an unsharded cluster once to convert it. */
+  public void propose(Message.Convert request) {
+    Peer primary = peers.primaryOf(0);
+    if (primary != null) {
+      primary.send(request);
+    }
   }
 
   /** Returns what the reply to the command that has just run must wait for, if anything. */
@@ -100,7 +140,7 @@ public final class TableEdits {
       Supplier<PendingRequest.@Nullable Condition> then,
       Runnable undo) {
     return new Edit(
-        table -> new TableCommand.Define(table.definitions().number(), changes),
+        () -> propose(changes),
         table ->
             changes.entrySet().stream()
                 .allMatch(each ->
@@ -111,7 +151,7 @@ public final class TableEdits {
   }
 
   private final class Edit implements PendingRequest.Condition {
-    private final Function<OwnershipTable, TableCommand> command;
+    private final Runnable proposal;
     private final Predicate<OwnershipTable> isDone;
     private final Supplier<PendingRequest.@Nullable Condition> then;
     private final Runnable undo;
@@ -120,11 +160,11 @@ public final class TableEdits {
     private long proposedMs;
 
     Edit(
-        Function<OwnershipTable, TableCommand> command,
+        Runnable proposal,
         Predicate<OwnershipTable> isDone,
         Supplier<PendingRequest.@Nullable Condition> then,
         Runnable undo) {
-      this.command = command;
+      this.proposal = proposal;
       this.isDone = isDone;
       this.then = then;
       this.undo = undo;
@@ -134,7 +174,7 @@ public final class TableEdits {
     private void propose() {
       proposedMs = peers.now();
       if (peers.hasJoined()) {
-        proposals.accept(command.apply(peers.table()));
+        proposal.run();
       }
     }
 

@@ -3,6 +3,7 @@ package dev.trimaran.cache.cluster.routing;
 import dev.trimaran.cache.cluster.link.Peers;
 import dev.trimaran.cache.cluster.table.ClusterBug;
 import dev.trimaran.cache.core.protocol.session.Consistency;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class WrittenShards {
 
   private final Peers peers;
-  private final int count;
+  private int count;
   private final BitSet written = new BitSet();
 
   /**
@@ -39,6 +40,17 @@ final class WrittenShards {
       if (unconfirmedEpochs[shard] == 0) {
         unconfirmedEpochs[shard] = peers.table().row(shard).epoch();
       }
+    }
+  }
+
+  /** A write from before the cluster was sharded may be in any shard. */
+  void divided(int shards) {
+    count = shards;
+    written.set(0, shards, written.get(0));
+    if (unconfirmedEpochs != null) {
+      int epoch = unconfirmedEpochs[0];
+      unconfirmedEpochs = new int[shards];
+      Arrays.fill(unconfirmedEpochs, epoch);
     }
   }
 

@@ -65,6 +65,12 @@ public enum ClusterBug {
   RESTORE_KEEPS_OUTDATED,
   /** A restore does not wait for the snapshots of other nodes. */
   RESTORE_DOES_NOT_WAIT,
+  /** A node reads the frames of a converted cluster before it has divided its own replica. */
+  SHARDED_FRAMES_READ_TOO_EARLY,
+
+  /** A request that waits during a conversion runs on shard 0, wherever its keys are. */
+  REQUEST_KEEPS_ITS_SHARD,
+
   /** A member acknowledges although it was fenced. */
   FENCED_ACKNOWLEDGES,
   /** A failover chooses any fenced replica instead of the most advanced one. */

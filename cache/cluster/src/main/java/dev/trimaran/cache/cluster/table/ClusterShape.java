@@ -4,8 +4,8 @@ import dev.trimaran.base.Checks;
 import dev.trimaran.cache.core.model.Slots;
 
 /**
- * The stored settings of a cluster. The first node sets them, and all other nodes must use the same
- * number of shards. Only the replication factor can be changed later.
+ * The stored settings of a cluster. The first node sets them. Later, an operator can change the
+ * replication factor, and shard an unsharded cluster.
  *
  * @param copies the replication factor, which includes the primary
  * @param founders the number of nodes that the cluster waits for while it forms
@@ -22,5 +22,9 @@ public record ClusterShape(Slots slots, int copies, int founders) {
 
   public int shards() {
     return slots.shards();
+  }
+
+  public ClusterShape with(Slots other) {
+    return new ClusterShape(other, copies, founders);
   }
 }

@@ -4,6 +4,7 @@ import dev.trimaran.cache.core.model.Slots;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,17 @@ public record OwnershipTable(
 
   /** The table before the first node has joined. */
   public static final OwnershipTable EMPTY = first(0, 0, new ClusterShape(new Slots(1), 1, 1));
+
+  /**
+   * The jump of the version when an unsharded cluster is converted. Every frame has its sender's
+   * version, and thereby shows which shards its numbers refer to.
+   */
+  private static final long CONVERSION_STEP = 1_000_000_000_000_000L;
+
+  /** Returns whether a table with this version is that of a cluster that was once unsharded. */
+  public static boolean isConverted(long version) {
+    return version >= CONVERSION_STEP;
+  }
 
   private static OwnershipTable first(long version, long id, ClusterShape shape) {
     return new OwnershipTable(
@@ -86,6 +98,7 @@ public record OwnershipTable(
           set.lastRun() == lastRun
               ? setPlan(set.plan(), new ClusterShape(shape.slots(), set.copies(), shape.founders()))
               : this;
+      case TableCommand.SetShards set -> setShards(set);
       case TableCommand.Define define -> define(define);
       case TableCommand.Recover(String survivor) -> Recovery.of(this, survivor);
     };
@@ -97,6 +110,23 @@ public record OwnershipTable(
     }
     var planned = new Numbered<>(set.previous() + 1, set.holders());
     return new OwnershipTable(version + 1, id, next, lastRun, nodes, rows, planned, definitions);
+  }
+
+  private OwnershipTable setShards(TableCommand.SetShards set) {
+    OwnershipTable next = setRows(new TreeMap<>(Map.of(0, set.row())));
+    if (next.version == version || shape.slots().isSharded() || set.lastRun() != lastRun) {
+      return next;
+    }
+    int shards = set.slots().shards();
+    return new OwnershipTable(
+        next.version + CONVERSION_STEP,
+        id,
+        shape.with(set.slots()),
+        lastRun,
+        nodes,
+        Collections.nCopies(shards, set.row()),
+        new Numbered<>(plan.number() + 1, Collections.nCopies(shards, planned(0))),
+        definitions);
   }
 
   private static boolean mayBecome(NodeEntry.State before, NodeEntry.State next) {

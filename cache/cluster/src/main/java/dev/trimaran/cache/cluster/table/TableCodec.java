@@ -31,6 +31,7 @@ public final class TableCodec {
   private static final int DEFINE = 6;
   private static final int RECOVER = 7;
   private static final int SET_REPLICATION_FACTOR = 8;
+  private static final int SET_SHARDS = 9;
   private static final List<NodeEntry.State> STATES = List.of(NodeEntry.State.values());
 
   private interface Reader<T> {
@@ -60,6 +61,8 @@ public final class TableCodec {
         out.u8(SET_REPLICATION_FACTOR).varint(copies).varint(lastRun);
         plan(out.varint(set.previous()), set.holders());
       }
+      case TableCommand.SetShards(Slots slots, int lastRun, Row row) ->
+          row(out.u8(SET_SHARDS).varint(slots.shards()).varint(lastRun), row);
       case TableCommand.Define(long previous, SortedMap<String, String> changes) ->
           texts(out.u8(DEFINE).varint(previous), changes);
       case TableCommand.Recover(String survivor) -> out.u8(RECOVER).string(survivor);
@@ -86,6 +89,7 @@ public final class TableCodec {
       case SET_REPLICATION_FACTOR ->
           new TableCommand.SetReplicationFactor(
               number(in), number(in), new TableCommand.SetPlan(in.varint(), plan(in)));
+      case SET_SHARDS -> new TableCommand.SetShards(new Slots(number(in)), number(in), row(in));
       case RECOVER -> new TableCommand.Recover(in.string());
       case DEFINE -> new TableCommand.Define(in.varint(), texts(in));
       default -> throw new DecodeException("unknown command kind " + kind);

@@ -1,5 +1,6 @@
 package dev.trimaran.cache.cluster.table;
 
+import dev.trimaran.cache.core.model.Slots;
 import java.util.List;
 import java.util.SortedMap;
 
@@ -52,4 +53,14 @@ public sealed interface TableCommand {
    * @param changes the new values by name; an empty value removes the definition
    */
   record Define(long previous, SortedMap<String, String> changes) implements TableCommand {}
+
+  /**
+   * Begins the next epoch of an unsharded cluster, and divides its only row and its plan into equal
+   * ones. Only the primary proposes this command.
+   *
+   * @param lastRun must equal the table's, because a node that has started since the checks may run
+   *     an older release. Otherwise only the row is set, so that the primary serves again
+   * @param row is accepted as in {@link SetRows}
+   */
+  record SetShards(Slots slots, int lastRun, Row row) implements TableCommand {}
 }

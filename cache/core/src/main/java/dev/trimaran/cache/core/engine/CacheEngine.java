@@ -98,7 +98,14 @@ public final class CacheEngine {
     this.table = table;
     dispatcher = new Dispatcher(table);
     users = new Users(table, limits);
-    checks = new CommandChecks(databases, limits, users, settings, context.process());
+    checks =
+        new CommandChecks(
+            databases,
+            limits,
+            users,
+            settings,
+            context.process(),
+            () -> changes.otherNodes.growthAdvice());
     Parameters.register(settings, databases, limits);
     limits.replaying(() -> changes.replicating || context.process().isReplaying());
     EngineParameters.register(settings, changes.events, users);

@@ -17,6 +17,7 @@ import dev.trimaran.cache.core.store.eviction.Policy;
 import dev.trimaran.cache.core.store.keyspace.MaintainedDatabases;
 import dev.trimaran.cache.core.store.packed.ValueLimits;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +59,7 @@ final class CommandChecks {
   private final Users users;
   private final Settings settings;
   private final HostProcess process;
+  private final Supplier<String> growthAdvice;
   private boolean wasFull;
 
   CommandChecks(
@@ -65,7 +67,9 @@ final class CommandChecks {
       ValueLimits limits,
       Users users,
       Settings settings,
-      HostProcess process) {
+      HostProcess process,
+      Supplier<String> growthAdvice) {
+    this.growthAdvice = growthAdvice;
     this.databases = databases;
     this.limits = limits;
     this.users = users;
@@ -211,10 +215,12 @@ final class CommandChecks {
       return new CommandException(
           CommandErrors.OUT_OF_MEMORY.text()
               + " A node that holds a replica of this key has reached its memory limit. Raise the"
-              + " limit of that node, or delete keys.");
+              + " limit of that node, or delete keys."
+              + growthAdvice.get());
     }
     long limit = databases.maxBytes();
-    String advice = databases.policy() == Policy.NOEVICTION ? EVICTION_ADVICE : "";
+    String advice =
+        growthAdvice.get() + (databases.policy() == Policy.NOEVICTION ? EVICTION_ADVICE : "");
     if (limit > 0 && limit <= databases.heapBudget()) {
       return new CommandException(CommandErrors.OUT_OF_MEMORY.text() + advice);
     }

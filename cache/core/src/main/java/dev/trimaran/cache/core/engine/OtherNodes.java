@@ -19,6 +19,11 @@ public interface OtherNodes {
     return false;
   }
 
+  /** Returns a sentence on how to give the cluster more memory, or an empty string. */
+  default String growthAdvice() {
+    return "";
+  }
+
   /** Reports a changed key, which clients of other nodes may have cached. */
   default void modified(View key) {}
 

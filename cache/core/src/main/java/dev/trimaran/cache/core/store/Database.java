@@ -369,10 +369,16 @@ final class Database implements Keyspace {
 
   /** The nodes of a cluster use one of two seeds, so one bit of a cursor identifies its seed. */
   private long scanInCluster(long cursor, int count, Visitor visitor) {
+    boolean isSharded = state.slots.isSharded();
+    if (isSharded && ShardStore.isUnshardedCursor(cursor)) {
+      return scanInCluster(0, count, visitor);
+    }
     long mark = state.hasPrivateSeed ? ShardStore.PRIVATE_SEED_CURSOR : 0;
     boolean isOwn = (cursor & ShardStore.PRIVATE_SEED_CURSOR) == mark;
     long next = scan(isOwn ? cursor & ~mark : startOfShard(cursor), count, visitor);
-    return next == startOfShard(next) ? next : next | mark;
+    return next == startOfShard(next)
+        ? next
+        : next | mark | (isSharded ? 0 : ShardStore.UNSHARDED_CURSOR);
   }
 
   private long startOfShard(long cursor) {

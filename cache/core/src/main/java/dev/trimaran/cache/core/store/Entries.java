@@ -24,9 +24,12 @@ import java.util.stream.LongStream;
  */
 final class Entries {
 
+  /** The number of entries from which {@link #reindex} estimates the size of each shard. */
+  private static final long REINDEX_SAMPLE = 100_000;
+
   final Records records;
   final OverflowTable overflowTable;
-  final Index[] indexes;
+  Index[] indexes;
   final Prefetch prefetch;
   final Log small;
   final Log main;
@@ -58,8 +61,7 @@ final class Entries {
     this.owner = owner;
     overflowTable = new OverflowTable(state.memoryTracker);
     records = new Records(state.slabs, overflowTable);
-    indexes = new Index[state.slots.shards()];
-    Arrays.setAll(indexes, _ -> new Index(records, state.hasher, state.memoryTracker));
+    indexes = newIndexes(state, records);
     prefetch = new Prefetch(this, state.hasher);
     replicas = new Log(state, owner);
     replicaCleaner = new Cleaner(state, replicas, this);
@@ -69,6 +71,42 @@ final class Entries {
     mainCleaner = new Cleaner(state, main, this);
     smallScan = new EvictionScan(small, this);
     mainScan = new EvictionScan(main, this);
+  }
+
+  private static Index[] newIndexes(StoreState state, Records records) {
+    Index[] all = new Index[state.slots.shards()];
+    Arrays.setAll(all, _ -> new Index(records, state.hasher, state.memoryTracker));
+    return all;
+  }
+
+  /** Rebuilds the indexes after the hash function or the shards have changed. No record moves. */
+  void reindex() {
+    Index[] before = indexes;
+    indexes = newIndexes(state, records);
+    long[] sampled = new long[indexes.length];
+    for (Index each : before) {
+      int size = (int) Math.ceilDiv(REINDEX_SAMPLE * each.entries(), Math.max(1, count));
+      each.scan(
+          0,
+          Index.END,
+          size,
+          handle -> sampled[state.hasher.shard(records.hash(handle, state.hasher))]++);
+    }
+    long sampleSize = Math.max(1, Arrays.stream(sampled).sum());
+    for (int shard = 0; shard < indexes.length; shard++) {
+      indexes[shard].reserve(sampled[shard] * count / sampleSize);
+    }
+    for (Index each : before) {
+      each.scan(
+          0,
+          Index.END,
+          Integer.MAX_VALUE,
+          handle -> {
+            long hash = records.hash(handle, state.hasher);
+            index(hash).insert(hash, handle);
+          });
+      state.memoryTracker.add(-each.bytes());
+    }
   }
 
   Index index(long hash) {

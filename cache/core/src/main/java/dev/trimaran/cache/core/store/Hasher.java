@@ -19,13 +19,18 @@ final class Hasher {
   private long secret1;
   private long secret2;
 
-  private final Slots slots;
-  private final long shardBits;
+  private Slots slots;
+  private long shardBits;
 
   Hasher(Randomness randomness, Slots slots) {
-    this.slots = slots;
-    shardBits = slots.shards() - 1;
+    divide(slots);
     reseed(randomness);
+  }
+
+  /** Sets the shards. Every index must be rebuilt afterward. */
+  void divide(Slots next) {
+    slots = next;
+    shardBits = next.shards() - 1;
   }
 
   /** Draws new secrets. Every index must be rebuilt afterward. */

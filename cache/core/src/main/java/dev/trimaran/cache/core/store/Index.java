@@ -31,6 +31,7 @@ final class Index {
   private static final int MAX_DEPTH = 24;
   private static final int MERGE_THRESHOLD = 200;
   private static final int PREFETCHED_SLOTS = 64;
+  private static final int RESERVED_PER_SEGMENT = 750;
 
   private final Records records;
   private final Hasher hasher;
@@ -72,21 +73,22 @@ final class Index {
     account(first.bytes() + directoryBytes());
   }
 
-  /** Inserts all entries again, after the hash function has changed. */
-  void rehash() {
-    IndexSegment[] before = directory;
-    clear();
-    for (int i = 0; i < before.length; i++) {
-      if (i > 0 && before[i] == before[i - 1]) {
-        continue;
-      }
-      for (long slot : before[i].slots) {
-        if (slot != 0) {
-          long handle = slot & IndexSegment.HANDLE_MASK;
-          insert(records.hash(handle, hasher), handle);
-        }
-      }
+  /**
+   * Prepares an empty index for about this many entries, so that it need not split a segment, which
+   * reads the key of each of its entries.
+   */
+  void reserve(long expected) {
+    account(-bytes);
+    segmentsOfDepth[0] = 0;
+    while (expected >> depth > RESERVED_PER_SEGMENT) {
+      depth++;
     }
+    int capacity = IndexSegment.capacityFor((int) (expected >> depth));
+    directory = new IndexSegment[1 << depth];
+    Arrays.setAll(directory, _ -> new IndexSegment(depth, capacity));
+    segmentsOfDepth[depth] = directory.length;
+    maxSlots = directory[0].slots.length;
+    account(recount());
   }
 
   /** Removes all entries. */
@@ -104,7 +106,7 @@ final class Index {
     memory.add(moreBytes);
   }
 
-  /** Computes the memory used, in bytes, by visiting all segments. For tests. */
+  /** Computes the memory used, in bytes, by visiting all segments. */
   long recount() {
     long sum = directoryBytes();
     for (int i = 0; i < directory.length; i += span(directory[i])) {

@@ -40,6 +40,9 @@ public final class ShardStore {
   /** Marks the cursors of a private seed. It is the last bit that a double can hold. */
   static final long PRIVATE_SEED_CURSOR = 1L << 52;
 
+  /** Marks the cursors of an unsharded cluster. No index is deep enough to use this bit. */
+  static final long UNSHARDED_CURSOR = 1;
+
   private static final long MIN_RESERVE_BYTES = 4 << 20;
 
   /** Receives entries. It must not modify the store. */
@@ -70,6 +73,14 @@ public final class ShardStore {
     return (int) ((cursor & ~PRIVATE_SEED_CURSOR) >>> HASH_BITS);
   }
 
+  /**
+   * Returns whether a client got a cursor before the cluster was sharded. The scan must then start
+   * again, because the keys have another order.
+   */
+  public static boolean isUnshardedCursor(long cursor) {
+    return (cursor & UNSHARDED_CURSOR) != 0;
+  }
+
   public static long firstCursor(int shard) {
     return (long) shard << HASH_BITS;
   }
@@ -81,7 +92,20 @@ public final class ShardStore {
   public void usePrivateSeed(long seed) {
     state.hasher.reseed(new SeededRandomness(seed));
     state.hasPrivateSeed = true;
-    openDatabases().flatMap(each -> Arrays.stream(each.entries().indexes)).forEach(Index::rehash);
+    openDatabases().forEach(database -> database.entries().reindex());
+  }
+
+  /**
+   * Divides the entries into other shards, none of which this server owns. The entries keep their
+   * versions. A snapshot or resync that is in progress cannot continue.
+   */
+  public void divide(Slots slots) {
+    for (int shard = 0; shard < state.slots.shards(); shard++) {
+      setOwned(shard, false);
+    }
+    state.slots = slots;
+    state.hasher.divide(slots);
+    openDatabases().forEach(database -> database.entries().reindex());
   }
 
   public boolean hasPrivateSeed() {

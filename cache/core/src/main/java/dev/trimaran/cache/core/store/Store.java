@@ -7,6 +7,7 @@ import dev.trimaran.cache.core.store.eviction.Policy;
 import dev.trimaran.cache.core.store.keyspace.Keyspace;
 import dev.trimaran.cache.core.store.keyspace.MaintainedDatabases;
 import dev.trimaran.cache.core.store.keyspace.StoreListener;
+import java.util.Arrays;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,8 @@ public final class Store implements MaintainedDatabases {
 
   /** The maximum number of bytes to compact in each {@link Log} during one call to {@link #now}. */
   private static final int CLEANING_STEP = 16 << 10;
+
+  private static final double NEARLY_FULL = 0.9;
 
   private final StoreState state;
   private final @Nullable Database[] databases;
@@ -195,6 +198,16 @@ public final class Store implements MaintainedDatabases {
   @Override
   public boolean isFullOnlyOnReplica() {
     return state.replicaFull && evictor.isWithinLimit();
+  }
+
+  @Override
+  public boolean isNearlyFull() {
+    boolean canEvict =
+        shards.mayEvict()
+            && (!state.policy.volatileOnly()
+                || Arrays.stream(databases)
+                    .anyMatch(each -> each != null && each.entries().volatileCount() > 0));
+    return !canEvict && state.usedBytes() > NEARLY_FULL * state.capacity();
   }
 
   @Override

@@ -24,7 +24,7 @@ final class StoreState {
   final StoreListener listener;
   final LongSupplier versions;
   final Randomness randomness;
-  final Slots slots;
+  Slots slots;
   final boolean isClustered;
 
   /**
@@ -96,7 +96,7 @@ final class StoreState {
     slots = sharing == null ? new Slots(1) : sharing.slots();
     hasher =
         new Hasher(sharing == null ? randomness : new SeededRandomness(sharing.hashSeed()), slots);
-    owned = new boolean[slots.shards()];
+    owned = new boolean[Slots.SHARDED];
     Arrays.fill(owned, !isClustered);
     randomState = randomness.nextLong() | 1;
     maxBytes = config.maxBytes();

@@ -164,4 +164,9 @@ public final class CommandHarness implements Databases, Effects {
     }
     journal.add(String.join(" ", words));
   }
+
+  @Override
+  public boolean isNearlyFull() {
+    return false;
+  }
 }

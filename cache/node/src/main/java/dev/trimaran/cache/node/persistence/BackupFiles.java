@@ -54,6 +54,10 @@ final class BackupFiles {
         throw cannotCombine(
             disk, names, names.getFirst() + " and " + name + " were taken from different clusters");
       }
+      if (manifest.shards() != snapshots.getFirst().manifest().shards()) {
+        throw cannotCombine(
+            disk, names, "the cluster was sharded between " + names.getFirst() + " and " + name);
+      }
     }
     snapshots.sort(
         Comparator.comparingLong((Snapshot each) -> each.manifest().takenMs()).reversed());

@@ -39,9 +39,10 @@ public final class SavedShards {
     switch (kind) {
       case CLUSTER -> {
         record.fixed();
+        boolean hasAllKeys = hasStandaloneData || (total == 1 && complete.get(0));
         total = record.small();
-        if (hasStandaloneData) {
-          complete.set(0, total); // The cluster was formed from this node's keys.
+        if (hasAllKeys) {
+          complete.set(0, total); // The cluster was formed from this node's keys, or was sharded.
           hasStandaloneData = false;
         }
       }

@@ -65,7 +65,7 @@ final class SnapshotRun {
 
   void changing(Keyspace keys, byte[] key, int offset, int length) {
     SnapshotWalk walking = walk;
-    if (walking != null) {
+    if (walking != null && !invalidated) {
       walking.changing(keys, key, offset, length);
     }
   }

@@ -58,7 +58,7 @@ final class Standalone implements Role {
     if (disk != null && disk.exists(ClusterIdFile.NAME)) {
       throw new IOException(
           disk.place()
-              + " belongs to a cache cluster: start it with its original --cache-shards. To run"
+              + " belongs to a cache cluster: start it with --cache-shards. To run"
               + " standalone, copy one of its snapshots to dump.rdb in an empty directory");
     }
   }

@@ -144,7 +144,8 @@ final class Faults {
    * return more than a minute later than the rest.
    */
   void outage() {
-    List<Member> replicas = cluster.table.now.row(random.nextInt(cluster.shape.shards())).inSync();
+    List<Member> replicas =
+        cluster.table.now.row(random.nextInt(cluster.table.now.rows().size())).inSync();
     int first = random.nextInt(replicas.size());
     String wiped = random.nextInt(4) > 0 ? replicas.get(first).node() : "";
     String late = random.nextInt(3) == 0 ? replicas.get((first + 1) % replicas.size()).node() : "";

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 
 /** The properties that must hold in every simulated cluster, whatever its faults are. */
@@ -75,6 +76,17 @@ final class Invariants {
         checkOnlyCopy(shard, row, next);
       }
     }
+    Long lostNanos = cluster.mayHaveLostWritesNanos.get(0);
+    for (int shard = before.rows().size();
+        shard < next.rows().size() && lostNanos != null;
+        shard++) {
+      cluster.mayHaveLostWritesNanos.put(
+          shard, lostNanos); // The keys of shard 0 have been divided.
+    }
+  }
+
+  private static int shards(SimulatedCache cache) {
+    return cache.store.shards().slots().shards();
   }
 
   private boolean hasLostWrites(Member member) {
@@ -92,6 +104,7 @@ final class Invariants {
     Member primary = next.row(shard).primary();
     if (!cluster.shape.logs()
         || !isRunning(primary)
+        || shard >= shards(cluster.cache(primary.node()))
         || cluster.cache(primary.node()).node.replicaStore().of(shard).isComplete()) {
       return;
     }
@@ -109,7 +122,7 @@ final class Invariants {
   /** Called after each iteration of a node's event loop. */
   void polled(SimulatedCache cache) {
     Member self = cache.node.view().self();
-    for (int shard = 0; shard < cluster.shape.shards(); shard++) {
+    for (int shard = 0; shard < shards(cache); shard++) {
       Primary primary = cache.node.primaries().of(shard);
       if (primary != null && primary.serves()) {
         Member first = served.putIfAbsent(new Epoch(shard, primary.epoch()), self);
@@ -136,9 +149,16 @@ final class Invariants {
 
   /** Checks that complete replicas at the same version have the same entries. */
   void checkReplicas() {
-    for (int shard = 0; shard < cluster.shape.shards(); shard++) {
+    cluster.running.values().stream()
+        .collect(Collectors.groupingBy(Invariants::shards))
+        .forEach(this::checkReplicas);
+  }
+
+  /** During a conversion, the nodes have different numbers of shards. */
+  private void checkReplicas(int shards, List<SimulatedCache> caches) {
+    for (int shard = 0; shard < shards; shard++) {
       Map<Long, SimulatedCache> firstAtVersion = new HashMap<>();
-      for (SimulatedCache cache : cluster.running.values()) {
+      for (SimulatedCache cache : caches) {
         Replica replica = cache.node.replicaStore().of(shard);
         SimulatedCache first =
             replica.isComplete() ? firstAtVersion.putIfAbsent(replica.last(), cache) : null;
@@ -163,7 +183,7 @@ final class Invariants {
   }
 
   private SortedSet<String> entries(Store store, int shard) {
-    boolean isSharded = cluster.shape.shards() > 1;
+    boolean isSharded = store.shards().slots().isSharded();
     SortedSet<String> all = new TreeSet<>();
     for (int database = 0; database < 2; database++) {
       Keyspace keys = store.database(database);

@@ -60,4 +60,14 @@ final class OlderNodeTest {
         .anyMatch(line -> line.contains("node n4 runs"))
         .anyMatch(line -> line.contains("node n2 runs"));
   }
+
+  @Test
+  void aClusterWithANodeOfTheLastReleaseIsNotSharded() {
+    scenario.run(4000);
+    send("n2", "n1", new byte[] {1, 0, 1, 1, 126, 5, 0, 0, 0, 100, 1, 0});
+
+    assertThat(scenario.ask(scenario.at("n1"), "RING SHARD FORCE"))
+        .contains("n2 runs release 0.8.0");
+    assertThat(cluster.table.now.rows()).hasSize(1);
+  }
 }

@@ -156,7 +156,7 @@ public final class RunningCluster implements AutoCloseable {
 
   public synchronized Row row(String key) {
     byte[] bytes = key.getBytes(UTF_8);
-    return table.row(new Slots(shards).shard(bytes, 0, bytes.length));
+    return table.row(table.shape().slots().shard(bytes, 0, bytes.length));
   }
 
   public static int number(Member member) {

@@ -357,7 +357,7 @@ final class SimulatedCluster {
   }
 
   int shard(String key) {
-    return new Slots(shape.shards()).shard(key.getBytes(US_ASCII), 0, key.length());
+    return table.now.shape().slots().shard(key.getBytes(US_ASCII), 0, key.length());
   }
 
   Row row(String key) {

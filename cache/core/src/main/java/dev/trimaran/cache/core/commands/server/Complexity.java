@@ -59,7 +59,7 @@ final class Complexity {
       O(r): slowlog|get
       O(n): bitcount bitop bitpos copy dump move rename renamenx restore hgetall hkeys hvals
       O(n): lindex linsert lpos lrange lrem lset ltrim memory|usage smembers append setrange
-      O(n): pfdebug debug
+      O(n): pfdebug debug ring|shard
       O(k + r): lmpop blmpop
       O(k n): sdiff sdiffstore sinter sintercard sinterstore sunion sunionstore zintercard
       O(n log n): sort sort_ro

@@ -103,6 +103,7 @@ final class InfoSections {
     scripts(text);
     text.size("maxmemory", call.databases().maxBytes())
         .line("maxmemory_effective", call.databases().effectiveMaxBytes())
+        .line("maxmemory_nearly_full", call.databases().isNearlyFull() ? 1 : 0)
         .line("maxmemory_policy", call.databases().policy().text())
         .fromHost("allocator_frag_ratio", "allocator_frag_bytes");
     if (resident > 0) {

@@ -77,6 +77,7 @@ public final class ServerMetrics {
     fields.put("used_memory_peak", databases.peakBytes());
     fields.put("maxmemory", databases.maxBytes());
     fields.put("maxmemory_effective", databases.effectiveMaxBytes());
+    fields.put("maxmemory_nearly_full", databases.isNearlyFull() ? 1L : 0);
     fields.put("expired_keys", databases.expired());
     fields.put("evicted_keys", databases.evicted());
     fields.put("keyspace_hits", databases.hits());

@@ -157,4 +157,10 @@ public interface Databases {
 
   /** Resets the hit, miss, expiry and eviction counters ({@code CONFIG RESETSTAT}). */
   default void resetCounters() {}
+
+  /**
+   * Returns whether writes may soon be rejected, because the entries fill 90% of their limit and
+   * the policy can evict none of them.
+   */
+  boolean isNearlyFull();
 }
