@@ -85,6 +85,30 @@ class CacheClusterIT {
 
   @Test
   @Tag("slow")
+  void anUnshardedClusterIsShardedAndRestartsWithItsOldFlags() {
+    cluster.create("up --no-events");
+    write(0);
+    try (Jedis client = client(2)) {
+      client.rename(KEYS[0], "other");
+      client.rename("other", KEYS[0]);
+    }
+    assertThat(cluster.attempt("ring plan --add n4").err()).contains("adds no capacity");
+    assertThat(cluster.run("ring shard --plan"))
+        .contains("RENAME from jedis: 2", "capacity would change");
+    assertThat(cluster.attempt("ring shard").err()).contains("--force");
+
+    assertThat(cluster.run("ring shard --force")).contains("now has 256 shards");
+
+    assertThat(cluster.run("ring show"))
+        .contains("33 %", "0 unavailable, 0 under-replicated, 0 moving");
+    assertThat(cluster.run("ring shard")).contains("already has 256 shards");
+    cluster.run("down");
+    assertThat(cluster.run("up --cache-shards 1")).contains("(sharded cluster)");
+    assertServesAllKeys(1);
+  }
+
+  @Test
+  @Tag("slow")
   void aShardedClusterGrowsAndShrinks() {
     cluster.create("up --no-events --cache-shards 256");
     write(1);

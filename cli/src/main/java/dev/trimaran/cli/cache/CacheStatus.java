@@ -2,6 +2,7 @@ package dev.trimaran.cli.cache;
 
 import dev.trimaran.operations.connection.cache.CacheConnection;
 import dev.trimaran.operations.connection.cache.InfoFields;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param misses the number of lookups since startup that did not find their key
  * @param expiryLagMs the 99th percentile of the delay between a key's expiry time and its removal
  * @param isAppendOnly whether the append-only log is enabled
+ * @param warnings what the node's lack of memory endangers, and how to get more
  * @param inRing the node's cluster state, or empty for a standalone cache
  */
 public record CacheStatus(
@@ -32,6 +34,7 @@ public record CacheStatus(
     long misses,
     long expiryLagMs,
     boolean isAppendOnly,
+    List<String> warnings,
     Optional<InRing> inRing) {
 
   /**
@@ -81,7 +84,32 @@ public record CacheStatus(
         number(info, "keyspace_misses"),
         number(info, "expiry_lag_p99_ms"),
         number(info, "aof_enabled") == 1,
+        warnings(endpoint, info),
         Optional.ofNullable(info.get("ring_node")).map(name -> inRing(name, info)));
+  }
+
+  private static List<String> warnings(String endpoint, Map<String, String> info) {
+    long shards = number(info, "ring_vnodes");
+    String remedy =
+        shards > 1
+            ? "add a node with trimaran ring add"
+            : shards == 1
+                ? "to use the memory of all nodes, see trimaran ring shard --plan"
+                : "raise maxmemory or the heap, or set maxmemory-policy";
+    List<String> warnings = new ArrayList<>();
+    if (number(info, "maxmemory_nearly_full") == 1) {
+      warnings.add(
+          "the cache on "
+              + info.getOrDefault("ring_node", endpoint)
+              + " is nearly full and cannot evict keys, so it will reject writes; "
+              + remedy);
+    }
+    if (number(info, "ring_too_full_to_replace_node") == 1) {
+      warnings.add(
+          "the cache is too full to replace a failed node, so a failure would leave keys without a replica; "
+              + remedy);
+    }
+    return warnings;
   }
 
   private static InRing inRing(String name, Map<String, String> info) {
@@ -126,6 +154,7 @@ public record CacheStatus(
     data.put("misses", misses);
     data.put("expiry_lag_p99_ms", expiryLagMs);
     data.put("append_only", isAppendOnly);
+    data.put("warnings", warnings);
     inRing.ifPresent(node -> {
       data.put("name", node.name());
       data.put("held_keys", node.heldKeys());

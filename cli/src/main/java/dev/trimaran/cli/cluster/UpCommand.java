@@ -13,6 +13,7 @@ import dev.trimaran.operations.local.SecurityRequest;
 import dev.trimaran.operations.local.UpOptions;
 import dev.trimaran.operations.local.directory.ServerFlags;
 import dev.trimaran.operations.local.layout.ClusterDirectory;
+import dev.trimaran.operations.local.layout.Layout;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -141,8 +142,8 @@ public final class UpCommand extends ConsoleCommand {
       description =
           "Number of shards of the cache: 1 or 256. With 1, one node serves all keys and"
               + " another node holds a replica. With 256, the keys are sharded across all nodes."
-              + " The default is 1, except that --nodes 1 runs a standalone cache. The number"
-              + " can be changed only by a restore.")
+              + " The default is 1, except that --nodes 1 runs a standalone cache. The option"
+              + " applies only to a new cluster; later, use trimaran ring shard.")
   @Nullable Integer shards;
 
   @Option(
@@ -215,7 +216,13 @@ public final class UpCommand extends ConsoleCommand {
               .up(options, loss -> confirmation.require(console(), loss));
       double seconds = (System.nanoTime() - begin) / 1e9;
       ClusterDirectory cluster = directory.open();
-      new UpSummary(cluster, cluster.requireMembers(), ready, seconds).report(output());
+      Layout layout = cluster.requireMembers();
+      if (shards != null && shards != layout.ring().shards()) {
+        output()
+            .note(
+                "note: the cache stays sharded, because --cache-shards applies only to a new cluster");
+      }
+      new UpSummary(cluster, layout, ready, seconds).report(output());
     }
   }
 }

@@ -68,6 +68,16 @@ final class DataMoveMonitor {
     return last;
   }
 
+  void awaitSharded() throws InterruptedException {
+    await(() -> {}, ring -> ring.shards().size() > 1);
+  }
+
+  /** Waits until the shards are spread over all nodes. */
+  RingState awaitBalance() throws InterruptedException {
+    await(() -> {}, this::isSettled);
+    return last;
+  }
+
   /** Waits until every shard has as many in-sync replicas as the factor and the nodes allow. */
   void awaitFactor(int factor) throws InterruptedException {
     await(
@@ -78,7 +88,7 @@ final class DataMoveMonitor {
                 && isSettled(ring));
   }
 
-  /** Waits until every node has reported the settings that limit the replication factor. */
+  /** Waits until every node has reported the settings and the memory on which a change depends. */
   void awaitReports() throws InterruptedException {
     Retry.Attempts attempts =
         Retry.every(Duration.ofMillis(POLL_MILLIS)).within(STALL_TIMEOUT).start();
@@ -88,7 +98,7 @@ final class DataMoveMonitor {
         if (!attempts.pause()) {
           throw TrimaranException.wrongState(
               "NODES_NOT_STARTED",
-              "the replication factor is unchanged, because these nodes have not reported"
+              "the cluster is unchanged, because these nodes have not reported"
                   + " their settings and memory: "
                   + silent,
               "start them, or remove them with trimaran ring remove --lost");

@@ -21,7 +21,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The subcommands that change the cache cluster (the ring), which moves data. */
-abstract sealed class RingChange extends ConsoleCommand {
+abstract sealed class RingChange extends ConsoleCommand
+    permits RingChange.Add, RingChange.Remove, RingChange.ReplicationFactor, RingShard {
 
   @Mixin final CacheOptions connection = new CacheOptions();
 
@@ -129,7 +130,7 @@ abstract sealed class RingChange extends ConsoleCommand {
         detail =
             storedShards > 0
                 ? "it holds all keys"
-                : "it serves clients, and receives a replica if another node fails";
+                : "it serves clients, and receives a replica if another node fails. It adds no capacity until you run trimaran ring shard";
       }
       Map<String, Object> data = new LinkedHashMap<>();
       data.put("added", name);

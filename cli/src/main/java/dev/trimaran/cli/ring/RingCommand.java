@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "ring",
     description = {
-      "Inspects the cache cluster, and changes its nodes or its replication factor.",
+      "Inspects the cache cluster, shards it, and changes its nodes or its replication factor.",
       "The cache cluster is also called the ring. Each key belongs to a shard (a"
           + " range of hash slots), and each shard is stored on a primary and its"
           + " replicas."
@@ -28,6 +28,7 @@ public final class RingCommand {
             Subcommand.leaf("plan", () -> new RingQuery.Plan()),
             Subcommand.leaf("add", () -> new RingChange.Add()),
             Subcommand.leaf("remove", () -> new RingChange.Remove()),
-            Subcommand.leaf("replication-factor", () -> new RingChange.ReplicationFactor())));
+            Subcommand.leaf("replication-factor", () -> new RingChange.ReplicationFactor()),
+            Subcommand.leaf("shard", () -> new RingShard())));
   }
 }

@@ -108,6 +108,9 @@ abstract sealed class RingQuery extends ConsoleCommand {
       }
       RingReply plan = connection.connect().ring(words);
       output().result(plan.data(), out -> print(out, plan));
+      if (!plan.text("warning").isEmpty()) {
+        output().note("warning: " + plan.text("warning"));
+      }
     }
 
     static void print(PrintStream out, RingReply plan) {

@@ -129,6 +129,10 @@ record CacheStatusReport(List<Outcome> outcomes) {
     out.println();
     table.print(out);
     ring().ifPresent(health -> health.print(out));
+    statuses().stream()
+        .flatMap(status -> status.warnings().stream())
+        .distinct()
+        .forEach(warning -> out.println("warning: " + warning));
   }
 
   private static List<Object> cells(Outcome outcome) {

@@ -93,6 +93,16 @@ public final class LocalRing {
     }
   }
 
+  /** Records that the ring has been sharded, so that {@code up} describes it correctly. */
+  public void markSharded() throws IOException {
+    try (FileChannel _ = cluster.lock()) {
+      Layout layout = cluster.requireLayout();
+      Layout.Ring ring = layout.ring();
+      cluster.write(
+          layout.with(new Layout.Ring(RingRequest.SHARDED, ring.clusterPort(), ring.added())));
+    }
+  }
+
   /**
    * Starts a cache-only node and adds it to the layout, so that {@code up} also starts it.
    *

@@ -17,7 +17,7 @@ public record RingRequest(@Nullable Integer shards, @Nullable Integer clusterPor
   public static final RingRequest DEFAULT = new RingRequest(null, null);
 
   private static final int UNSHARDED = 1;
-  private static final int SHARDED = 256;
+  static final int SHARDED = 256;
 
   /** Rejects invalid options. These checks do not depend on whether a cluster already exists. */
   void check(ServerFlags serverFlags) {
@@ -44,14 +44,11 @@ public record RingRequest(@Nullable Integer shards, @Nullable Integer clusterPor
    */
   Layout applyTo(Layout layout, boolean isDown, int size) {
     Layout.Ring ring = layout.ring();
-    if (layout.hasRing() && shards != null && shards != ring.shards()) {
+    if (layout.hasRing() && shards != null && shards > ring.shards()) {
       throw TrimaranException.wrongState(
           "OTHER_LAYOUT",
-          "this cluster was created with --cache-shards "
-              + ring.shards()
-              + ", which cannot be changed",
-          "omit the flag to start this cluster, or restore a backup into a new cluster: trimaran"
-              + " backup --cache, and then trimaran restore --dir");
+          "this cluster was created with --cache-shards 1, and the flag applies only to a new cluster",
+          "omit the flag to start this cluster, and then convert it with trimaran ring shard");
     }
     boolean isRequested = shards != null || clusterPort != null;
     if (layout.cachePort() == 0 || (!layout.hasRing() && size == 1 && shards == null)) {
@@ -68,7 +65,7 @@ public record RingRequest(@Nullable Integer shards, @Nullable Integer clusterPor
     Layout next =
         layout.with(
             new Layout.Ring(
-                shards == null ? Math.max(UNSHARDED, ring.shards()) : shards,
+                Math.max(shards == null ? UNSHARDED : shards, ring.shards()),
                 clusterPort == null ? usualPort : clusterPort,
                 ring.added()));
     if (!isDown && isRequested && !next.equals(layout)) {

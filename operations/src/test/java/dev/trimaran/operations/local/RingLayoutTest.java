@@ -50,15 +50,18 @@ class RingLayoutTest {
   }
 
   @Test
-  void theShardCountIsFixedButTheClusterPortMayChange() {
+  void theShardCountAppliesOnlyToANewClusterButTheClusterPortMayChange() {
     Layout sharded = THREE.with(new Layout.Ring(256, 7001, List.of(4)));
     assertThat(options.applyTo(sharded, true, 3)).isEqualTo(sharded);
     options = new RingRequest(null, 8001);
     assertThat(options.applyTo(sharded, true, 3).ring())
         .isEqualTo(new Layout.Ring(256, 8001, List.of(4)));
     options = new RingRequest(1, 8001);
-    assertThatThrownBy(() -> options.applyTo(sharded, true, 3))
-        .hasMessageContaining("created with --cache-shards 256");
+    assertThat(options.applyTo(sharded, true, 3).ring().shards()).isEqualTo(256);
+    options = new RingRequest(256, null);
+    assertThatThrownBy(
+            () -> options.applyTo(THREE.with(new Layout.Ring(1, 7001, List.of())), true, 3))
+        .hasMessageContaining("created with --cache-shards 1");
   }
 
   @Test
