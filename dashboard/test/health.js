@@ -25,6 +25,14 @@ async function verdicts(cluster, page) {
   const verdict = (pattern) => shows(page, "#verdict h2", pattern);
   await verdict(/^The cluster is serving$/);
 
+  n2.figures.isCacheNearlyFull = true;
+  await shows(page, "#system-cache", /Degraded\s+nearly full on n2, and cannot evict keys: run trimaran ring add/);
+  n2.figures.isCacheNearlyFull = false;
+  n1.figures.ring.tooFull = 1;
+  await shows(page, "#system-cache", /too full to replace a failed node/);
+  n1.figures.ring.tooFull = 0;
+  await verdict(/^The cluster is serving$/);
+
   // The nodes have not noticed these partitions yet.
   n1.figures.links = "n2=cut";
   await verdict(/^The cluster is serving, but is degraded$/);

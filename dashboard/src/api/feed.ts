@@ -68,7 +68,10 @@ export interface Statistics {
   ageMs?: number;
   cache?: Record<string, number>;
   ringNodesAlive?: number;
-  ring?: { nodes: number; vnodes: number; unavailable: number; degraded: number };
+  /** Whether the cache is close to its memory limit, and cannot evict keys. */
+  isCacheNearlyFull?: boolean;
+  /** `tooFull` is 1 if the other nodes lack the memory to replace a failed node. */
+  ring?: { nodes: number; vnodes: number; unavailable: number; degraded: number; tooFull?: number };
   /** The faults injected into the node's outgoing links, for example `n2=cut,n3=slow`. */
   links?: string;
   /** The remaining duration of those faults, by peer. */

@@ -76,6 +76,15 @@ export function raftVerdict(moment: Moment, isDown: IsDown, isCut: IsCut): Verdi
   return { status: "down", reason: hasQuorum ? "no leader has been elected" : `no majority: ${absences(absent, isDown)}` };
 }
 
+/** Describes a lack of memory and how to get more, or returns an empty string. */
+function memoryWarning(reports: Report[]): string {
+  const full = reports.filter((report) => report.isCacheNearlyFull);
+  const ring = reports.find((report) => report.ring)?.ring;
+  const remedy = !ring ? "raise its memory limit" : ring.vnodes > 1 ? "run trimaran ring add" : "see trimaran ring shard --plan";
+  if (full.length) return `nearly full on ${full.map(({ node }) => node).join(", ")}, and cannot evict keys: ${remedy}`;
+  return reports.some((report) => report.ring?.tooFull) ? `too full to replace a failed node: ${remedy}` : "";
+}
+
 /** Converts a ring into the summary that a node's statistics contain. */
 function summarize({ observer, nodes, shards }: RingState) {
   const [unavailable, degraded] = [shards.filter((each) => each.isUnavailable), shards.filter((each) => each.isDegraded)];
@@ -103,8 +112,10 @@ export function cacheVerdict(reports: Report[], isDown: IsDown, starting: string
   const reported = current.reduce((a, b) => ((b.ringNodesAlive ?? 0) > (a.ringNodesAlive ?? 0) ? b : a));
   const shown = drawn?.shards.length ? summarize(drawn) : undefined;
   const best = shown && (shown.node === reported.node || 2 * shown.ringNodesAlive > shown.ring.nodes) ? shown : reported;
+  const memory = memoryWarning(current);
   if (best.ringNodesAlive === undefined) {
     // Standalone caches do not share their keys.
+    if (!absent.length && memory) return { status: "degraded", reason: memory };
     if (!absent.length) return { status: "serving", reason: "standalone, without replicas" };
     return { status: absent.some(isDown) ? "partial" : "degraded", reason: missing };
   }
@@ -127,6 +138,7 @@ export function cacheVerdict(reports: Report[], isDown: IsDown, starting: string
   const flaws = [
     missing || (alive < nodes && `${alive} of ${nodes} nodes are in contact`),
     degraded && `${degraded} ${degraded === 1 ? "shard lacks" : "shards lack"} a replica`,
+    memory,
   ].filter(Boolean);
   if (!flaws.length && current.some(({ links }) => links?.includes("=cut"))) flaws.push("a link between its nodes is cut");
   if (flaws.length) return { status: "degraded", reason: flaws.join("; ") };
