@@ -79,7 +79,8 @@ public final class JobCommands {
       name = "list",
       description = {
         "Lists the jobs with their last run, its outcome and any error, and their next run.",
-        "A run is named by its planned time, in UTC. A next run in the past means that the job is stuck or still running, or that no instance runs it."
+        "A run is named by its planned time, in UTC. A next run in the past means that the"
+            + " job is stuck or still running, or that no instance runs it."
       },
       footer = {"", "Example:", "  trimaran job list"})
   static final class ListJobs extends OnLog {

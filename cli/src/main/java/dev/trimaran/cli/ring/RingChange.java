@@ -130,7 +130,8 @@ abstract sealed class RingChange extends ConsoleCommand
         detail =
             storedShards > 0
                 ? "it holds all keys"
-                : "it serves clients, and receives a replica if another node fails. It adds no capacity until you run trimaran ring shard";
+                : "it serves clients, and receives a replica if another node fails. It adds"
+                    + " no capacity until you run trimaran ring shard";
       }
       Map<String, Object> data = new LinkedHashMap<>();
       data.put("added", name);

@@ -20,14 +20,18 @@ import picocli.CommandLine.Option;
     name = "shard",
     description = {
       "Converts an unsharded cache cluster into a sharded one, so that all nodes share the keys.",
-      "The cache's clients wait while the nodes divide their keys, and are served while the keys move. The command is rejected if a node is down or runs release 0.8.0, if a database other than 0 has keys, or if a node lacks memory. If it is interrupted, repeat it. Only a restore can undo the conversion."
+      "The cache's clients wait while the nodes divide their keys, and are served while the"
+          + " keys move. The command is rejected if a node is down or runs release 0.8.0,"
+          + " if a database other than 0 has keys, or if a node lacks memory. If it is"
+          + " interrupted, repeat it. Only a restore can undo the conversion."
     },
     footer = {"", "Examples:", "  trimaran ring shard --plan", "  trimaran ring shard"})
 final class RingShard extends RingChange {
   @Option(
       names = "--plan",
       description =
-          "Change nothing. List the last day's requests that a sharded cluster would have rejected, and show the capacity before and after.")
+          "Change nothing. List the last day's requests that a sharded cluster would have"
+              + " rejected, and show the capacity before and after.")
   boolean isPlan;
 
   @Option(

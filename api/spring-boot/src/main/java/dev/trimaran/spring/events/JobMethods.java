@@ -49,7 +49,8 @@ record JobMethods(ConfigurableListableBeanFactory beans) {
     } else {
       Checks.argument(
           !zone.isEmpty(),
-          "instances can have different default time zones; add zone = \"UTC\", or a zone such as \"Europe/Berlin\"");
+          "instances can have different default time zones; add zone = \"UTC\", or a zone"
+              + " such as \"Europe/Berlin\"");
       job.cron(cron, ZoneId.of(zone));
     }
     String timeout = resolve(annotation.callTimeout());

@@ -82,7 +82,8 @@ final class DataAdmission {
       return "the cache's directory belongs to another cluster";
     }
     if (loaded && peers.hasJoined() && replicaStore.isDividedFurtherThan(peers.table())) {
-      return "this node's data is sharded, but the cluster was recovered to a state before `ring shard`; to keep the data, restore this node's snapshot into a new cluster";
+      return "this node's data is sharded, but the cluster was recovered to a state before"
+          + " `ring shard`; to keep the data, restore this node's snapshot into a new cluster";
     }
     if (!loaded || isOrigin()) {
       return null;

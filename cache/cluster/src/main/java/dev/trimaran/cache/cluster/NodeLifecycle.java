@@ -296,7 +296,8 @@ final class NodeLifecycle {
       effects.warn(
           "--cache-shards is "
               + settings.shape().shards()
-              + ", but the cluster is unsharded. The setting applies only to a new cluster; to shard this one, run: trimaran ring shard");
+              + ", but the cluster is unsharded. The setting applies only to a new cluster;"
+              + " to shard this one, run: trimaran ring shard");
     } else if (settings.shape().shards() < peers.table().shape().shards()) {
       effects.info(
           "the cluster has "

@@ -105,7 +105,9 @@ final class Restore {
           + " other nodes; restore only snapshots of one cluster, into empty directories";
     }
     if (current != null && current.sourceShards() != backup.shards()) {
-      return "the cluster was sharded between this node's snapshot and the snapshots of the other nodes; restore only snapshots from before or from after `ring shard`, into empty directories";
+      return "the cluster was sharded between this node's snapshot and the snapshots of the"
+          + " other nodes; restore only snapshots from before or from after `ring shard`,"
+          + " into empty directories";
     }
     if (current == null
         ? parsedOrigin != null || hasOpened()

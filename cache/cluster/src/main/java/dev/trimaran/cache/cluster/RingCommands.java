@@ -294,7 +294,8 @@ final class RingCommands {
     String tooFew = NodeCount.of(view.table(), proposal.nodes(), proposal.factor()).warning();
     boolean addsNode = proposal.nodes().size() > view.sharing().size();
     return tooFew.isEmpty() && addsNode && !view.table().shape().slots().isSharded()
-        ? "a new node adds no capacity, because one node of an unsharded cluster stores all keys; to spread them, see trimaran ring shard --plan"
+        ? "a new node adds no capacity, because one node of an unsharded cluster stores all"
+            + " keys; to spread them, see trimaran ring shard --plan"
         : tooFew;
   }
 

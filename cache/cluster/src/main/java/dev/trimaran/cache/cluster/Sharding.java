@@ -77,7 +77,8 @@ final class Sharding {
       throw new CommandException(
           "ERR the cluster was not sharded: it would have rejected "
               + count
-              + " of the last day's requests. List them with trimaran ring shard --plan, change the clients, and then use --force");
+              + " of the last day's requests. List them with trimaran ring shard --plan,"
+              + " change the clients, and then use --force");
     }
     return new Message.Convert(SHARDS, checkedLastRun);
   }
@@ -99,7 +100,8 @@ final class Sharding {
       all.add(
           "databases other than 0 have keys ("
               + Notices.ranges(databases)
-              + "), which Redis Cluster clients cannot reach; move the keys to database 0 with MOVE, or delete them");
+              + "), which Redis Cluster clients cannot reach; move the keys to database 0"
+              + " with MOVE, or delete them");
     }
     return all;
   }
@@ -114,7 +116,8 @@ final class Sharding {
         || reports.stream().noneMatch(report -> report.node().equals(name))) {
       return Optional.of(
           name
-              + " is down or still starting; start it and repeat this command, or remove it with trimaran ring remove --lost "
+              + " is down or still starting; start it and repeat this command, or remove it"
+              + " with trimaran ring remove --lost "
               + name);
     }
     // A node with the data has room for a part of it, and so has a node of the same size.
@@ -125,7 +128,8 @@ final class Sharding {
       return Optional.of(
           String.format(
               Locale.ROOT,
-              "%s would store about %.1f MiB, but has room for %.1f MiB; raise its maxmemory or heap, add nodes, or delete keys",
+              "%s would store about %.1f MiB, but has room for %.1f MiB; raise its"
+                  + " maxmemory or heap, add nodes, or delete keys",
               name,
               bytesOf(name) / 1048576.0,
               ReplicationFactor.MAX_USAGE * metrics.maxBytes() / 1048576.0));
@@ -150,12 +154,15 @@ final class Sharding {
     return switch (use.kind()) {
       case COMMAND ->
           use.command().startsWith("RENAME")
-              ? "Give both keys the same {hash tag}. For Spring Session, set spring.data.redis.cluster.nodes to the cluster ports."
+              ? "Give both keys the same {hash tag}. For Spring Session, set"
+                  + " spring.data.redis.cluster.nodes to the cluster ports."
               : "Give all keys of the command the same {hash tag}.";
       case TRANSACTION ->
-          "Give all watched and queued keys the same {hash tag}, and run commands on a whole database outside the transaction.";
+          "Give all watched and queued keys the same {hash tag}, and run commands on a"
+              + " whole database outside the transaction.";
       case SCRIPT ->
-          "Pass the script's keys in KEYS, give them the same {hash tag}, and run commands on a whole database outside the script.";
+          "Pass the script's keys in KEYS, give them the same {hash tag}, and run commands"
+              + " on a whole database outside the script.";
       case EXPORT -> "Use trimaran cache export, or send SYNC to the cluster port of each node.";
     };
   }

@@ -41,9 +41,7 @@ class KilledJobIT {
               "billing",
               call -> {
                 record(directory, "began", call);
-                while (Files.exists(directory.resolve("hold"))) {
-                  Thread.sleep(20);
-                }
+                Await.until("the release", () -> Files.notExists(directory.resolve("hold")));
                 record(directory, "ended", call);
               })
           .every(RATE)

@@ -67,7 +67,8 @@ final class ClusterErrors {
   static CommandException crossSlotOnPlainPort(NodeFacts node) {
     return new CommandException(
         CROSS_SLOT.text()
-            + ". Give the keys the same {hash tag}, or use a Redis Cluster client that supports this command across slots, on the cluster port "
+            + ". Give the keys the same {hash tag}, or use a Redis Cluster client that"
+            + " supports this command across slots, on the cluster port "
             + node.cluster());
   }
 

@@ -327,7 +327,8 @@ public final class Projector {
         workers <= 1 || !projection.followsErasures(),
         "projection "
             + projection.name()
-            + " handles erasures, which must keep their order with the events of all streams: use 1 worker instead of "
+            + " handles erasures, which must keep their order with the events of all"
+            + " streams: use 1 worker instead of "
             + workers);
     Checks.argument(
         workers >= 1 && workers <= Partition.MAX_PARTITIONS,

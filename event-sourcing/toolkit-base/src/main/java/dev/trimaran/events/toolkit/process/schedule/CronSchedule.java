@@ -58,8 +58,9 @@ public final class CronSchedule implements Schedule {
       Checks.argument(match(LocalDate.EPOCH.atStartOfDay()).isPresent(), "it matches no date");
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
-          "the cron expression \"%s\" is invalid: %s. Its fields are [second] minute hour day month weekday, as in \"30 2 * * MON-FRI\""
-              .formatted(expression, e.getMessage()),
+          "the cron expression \"%s\" is invalid: %s. Its fields are [second] minute hour"
+              + " day month weekday, as in \"30 2 * * MON-FRI\""
+                  .formatted(expression, e.getMessage()),
           e);
     }
   }
@@ -68,7 +69,8 @@ public final class CronSchedule implements Schedule {
   private static void checkDays(String day, String weekday) {
     Checks.argument(
         day.matches("[*?]") || weekday.matches("[*?]"),
-        "it restricts both the day of the month and the day of the week; for the first Monday of a month, write MON#1");
+        "it restricts both the day of the month and the day of the week; for the first"
+            + " Monday of a month, write MON#1");
     Checks.argument(
         !weekday.contains("/"),
         "a step in the weekdays is ambiguous; list them, as in MON,WED,FRI");
