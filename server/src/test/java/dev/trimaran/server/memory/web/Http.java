@@ -28,7 +28,9 @@ import org.jspecify.annotations.Nullable;
 /** Requests to one port. A body is JSON with single quotes, and a null body means GET. */
 record Http(int port) {
 
-  private static final int EDGE_BYTES = 32 << 10;
+  /** Holds a whole event of the data browser, whose fields can come in any order. */
+  private static final int EDGE_BYTES = 96 << 10;
+
   private static final int DATA = 0;
   private static final int HEADERS = 1;
   private static final int RESET = 3;

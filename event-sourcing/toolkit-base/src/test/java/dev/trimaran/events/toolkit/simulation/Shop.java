@@ -122,34 +122,39 @@ final class Shop {
             world.commands,
             instance.clock);
       }
-      case PROJECTION -> {
-        var projection = Projection.named(NAME).callTimeout(world.callTimeout).schema(SCHEMA);
-        for (var type : types) {
-          projection =
-              projection.on(
-                  type,
-                  (event, db) -> {
-                    db.update(
-                        "INSERT INTO {seen} (id, number) VALUES (?, ?)",
-                        event.order(),
-                        event.number());
-                    instance.receive(event);
-                  });
-        }
-        var options = new Options(lease, 1 + world.random.nextInt(8), Backoff.NONE);
-        var projector =
-            Projector.of(
-                log, events, world.database.viewOf(instance), options, instance.clock.wall());
-        projection = world.usesSql ? inSql(instance.release) : projection;
-
-        boolean quarantines = world.hasIndependentStreams || instance.isRelease080;
-        yield ProjectionWorkers.of(
-            projector,
-            quarantines ? projection.independentStreams() : projection,
-            world.partitions,
-            instance.clock);
-      }
+      case PROJECTION -> newProjection(instance, world, log, lease);
     };
+  }
+
+  private static Worker newProjection(
+      Instance instance, Simulation world, EventLog log, Duration lease) {
+    var projection = Projection.named(NAME).callTimeout(world.callTimeout).schema(SCHEMA);
+    for (var type : followedTypes(instance.release)) {
+      projection =
+          projection.on(
+              type,
+              (event, db) -> {
+                db.update(
+                    "INSERT INTO {seen} (id, number) VALUES (?, ?)", event.order(), event.number());
+                instance.receive(event);
+              });
+    }
+    var options = new Options(lease, 1 + world.random.nextInt(8), Backoff.NONE);
+    var projector =
+        Projector.of(
+            log,
+            instance.release.events(),
+            world.database.viewOf(instance),
+            options,
+            instance.clock.wall());
+    projection = world.usesSql ? inSql(instance.release) : projection;
+
+    boolean quarantines = world.hasIndependentStreams || instance.isRelease080;
+    return ProjectionWorkers.of(
+        projector,
+        quarantines ? projection.independentStreams() : projection,
+        world.partitions,
+        instance.clock);
   }
 
   /** Derives a payment's number from its amount, which is right only in the current form. */
