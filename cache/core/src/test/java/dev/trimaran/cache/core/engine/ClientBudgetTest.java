@@ -64,6 +64,15 @@ final class ClientBudgetTest {
     assertThat(client.run("EXEC")).matches("\\*3 :1 -OOM the reply does not fit .* :2");
   }
 
+  /** The chunks of a reply need a little more than its bytes, as if another thread took memory. */
+  @Test
+  void aPopThatPassedItsCheckDeliversItsElements() {
+    client.run("RPUSH list " + numbers(7_000, " "));
+    budget.add(LIMIT_BYTES - budget.usedBytes() - 7_000 * "$6\r\n100000\r\n".length());
+
+    assertThat(client.run("LPOP list 7000")).startsWith("*7000").endsWith("106999");
+  }
+
   @Test
   void aWriteWhoseReplyDoesNotFitReportsThatItWasExecuted() {
     Stream.of("MULTI", "INCR n").forEach(client::run);

@@ -152,7 +152,7 @@ public final class Call {
     // A script's reply is one array that grows by doubling.
     if (isLarge(bytes)
         && !limits.isReplaying()
-        && !reply.hasRoom(session.inScript() ? 2 * bytes : bytes)) {
+        && !reply.promiseRoom(session.inScript() ? 2 * bytes : bytes)) {
       throw ValueLimits.noRoom(bytes);
     }
   }

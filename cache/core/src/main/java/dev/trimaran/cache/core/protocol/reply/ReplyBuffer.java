@@ -60,6 +60,7 @@ public abstract sealed class ReplyBuffer permits Reply {
   private int peakLength;
   private boolean overflowed;
   private boolean rejectable;
+  private boolean promised;
   private boolean closed;
 
   ReplyBuffer(long maxBytes, LongPredicate hasRoom, @Nullable Chunks store) {
@@ -97,11 +98,22 @@ public abstract sealed class ReplyBuffer permits Reply {
   }
 
   /**
+   * Like {@link #hasRoom}, but if the bytes fit, the output fits until the next call of {@link
+   * #rejectable}. Other threads of the node may take the free memory in the meantime.
+   */
+  public final boolean promiseRoom(long bytes) {
+    boolean fits = hasRoom(bytes);
+    promised |= fits;
+    return fits;
+  }
+
+  /**
    * Sets whether an error can replace the following output without loss. If so, no other client is
    * disconnected to make room for that output.
    */
   public final void rejectable(boolean value) {
     rejectable = value;
+    promised = false;
   }
 
   /** Removes all output. */
@@ -335,7 +347,7 @@ public abstract sealed class ReplyBuffer permits Reply {
     boolean mayGrow;
     if (store == null) {
       size = Math.min(size, maxBytes);
-      mayGrow = size <= MAX_TAIL_BYTES || hasRoom.test(size);
+      mayGrow = size <= MAX_TAIL_BYTES || promised || hasRoom.test(size);
     } else {
       mayGrow =
           size <= MAX_TAIL_BYTES
@@ -359,7 +371,8 @@ public abstract sealed class ReplyBuffer permits Reply {
   private boolean admits(long bytes) {
     ClientBudget budget = budget();
     boolean isSmall = chunkedLength + bytes <= ClientBudget.SMALL_BYTES;
-    return (isSmall ? budget.hasRoomForSmall(bytes) : budget.hasRoom(bytes))
+    return promised
+        || (isSmall ? budget.hasRoomForSmall(bytes) : budget.hasRoom(bytes))
         || (!rejectable && budget.reclaim(bytes, length()));
   }
 
