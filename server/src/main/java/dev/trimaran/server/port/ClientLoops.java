@@ -43,7 +43,7 @@ public record ClientLoops(
   public static ClientLoops start() {
     boolean epoll = !Hosting.isGuest() && Epoll.isAvailable();
     IoHandlerFactory handlers =
-        epoll ? EpollIoHandler.newFactory(0, BusyPolling.factory()) : NioIoHandler.newFactory();
+        epoll ? EpollIoHandler.newFactory(0, BusyPolling::create) : NioIoHandler.newFactory();
     // Use half of the processors, and leave the rest for replicating and applying the log.
     int threads = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
     var loopThreads = new EventLoopThreads("clients");

@@ -54,6 +54,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CacheEngine {
 
+  /** In place of a reading of the monotonic clock. */
+  public static final long UNKNOWN_TIME = Long.MIN_VALUE;
+
   private static final int MAX_EXPIRED_PER_TICK = 200;
   private static final int MAX_EVICTION_STEPS = 1000;
   private final MaintainedDatabases databases;
@@ -268,6 +271,15 @@ public final class CacheEngine {
     } else {
       database.prefetch(keys, 0, 1);
     }
+  }
+
+  /**
+   * Makes the duration of the next command count from the given time, so that the commands of a
+   * pipeline read the clock once instead of twice. Returns the time at which the last command since
+   * the previous call has ended. Either time can be {@link #UNKNOWN_TIME}.
+   */
+  public long timeFrom(long startNanos) {
+    return observer.timeFrom(startNanos);
   }
 
   /**

@@ -22,6 +22,8 @@ import java.util.function.LongSupplier;
  */
 final class CommandObserver {
 
+  private static final long UNKNOWN = CacheEngine.UNKNOWN_TIME;
+
   private final LongSupplier nanoTime;
   final Counters counters = new Counters();
   final Monitors monitors;
@@ -29,6 +31,8 @@ final class CommandObserver {
   final Latencies latencies = new Latencies();
   final HotKeys hotKeys;
   final BigKeys bigKeys;
+  private long presetNanos = UNKNOWN;
+  private long endNanos = UNKNOWN;
 
   CommandObserver(
       EngineContext context, Settings settings, Databases databases, ValueLimits limits) {
@@ -47,11 +51,22 @@ final class CommandObserver {
       hotKeys.record(spec, request, session.database(), nowMs);
       bigKeys.refreshIfDue(nowMs);
     }
-    return nanoTime.getAsLong();
+    long startNanos = presetNanos;
+    presetNanos = UNKNOWN;
+    return startNanos == UNKNOWN ? nanoTime.getAsLong() : startNanos;
+  }
+
+  /** See {@link CacheEngine#timeFrom}. */
+  long timeFrom(long startNanos) {
+    long ended = endNanos;
+    endNanos = UNKNOWN;
+    presetNanos = startNanos;
+    return ended;
   }
 
   void end(Session session, CommandSpec spec, Arguments request, long startNanos) {
-    long nanos = nanoTime.getAsLong() - startNanos;
+    endNanos = nanoTime.getAsLong();
+    long nanos = endNanos - startNanos;
     spec.stats().recordCall(nanos);
     counters.countCommand();
     long micros = nanos / 1000;

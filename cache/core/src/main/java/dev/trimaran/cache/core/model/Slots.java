@@ -19,6 +19,7 @@ public record Slots(int shards) {
   public static final int SHARDED = 256;
 
   private static final int POLYNOMIAL = 0x1021;
+  private static final long LOW_BITS = 0x0101_0101_0101_0101L;
   private static final char[] CRC = table();
 
   public Slots {
@@ -27,10 +28,11 @@ public record Slots(int shards) {
         "the number of shards must be a power of two up to 256, but is " + shards);
   }
 
+  /** Entry {@code 256 * n + b} is the CRC of the byte {@code b} followed by {@code n} zeros. */
   private static char[] table() {
-    char[] table = new char[256];
+    char[] table = new char[256 * Long.BYTES];
     for (int i = 0; i < table.length; i++) {
-      int crc = i << 8;
+      int crc = i < 256 ? i << 8 : table[i - 256];
       for (int bit = 0; bit < 8; bit++) {
         crc = (crc & 0x8000) == 0 ? crc << 1 : crc << 1 ^ POLYNOMIAL;
       }
@@ -42,33 +44,37 @@ public record Slots(int shards) {
   /** Returns a key's slot: the CRC16 (XMODEM) of its hash tag, or of the key if it has no tag. */
   public static int of(byte[] key, int offset, int length) {
     int end = offset + length;
+    int open = indexOf(key, '{', offset, end);
+    int close = indexOf(key, '}', open, end);
+    return (close < end && close > open + 1 ? crc(key, open + 1, close) : crc(key, offset, end))
+        & (COUNT - 1);
+  }
+
+  /** Takes eight bytes at a time, because their table lookups do not depend on each other. */
+  private static int crc(byte[] key, int from, int to) {
     int crc = 0;
-    for (int i = offset; i < end; i++) {
-      if (key[i] == '{') {
-        int close = indexOf(key, '}', i + 1, end);
-        return close < end && close > i + 1
-            ? ofBytes(key, i + 1, close)
-            : ofBytes(key, offset, end);
+    int at = from;
+    for (; at + Long.BYTES <= to; at += Long.BYTES) {
+      long word = LittleEndian.getLong(key, at) ^ Character.reverseBytes((char) crc);
+      crc = 0;
+      for (int i = 0; i < Long.BYTES; i++) {
+        crc ^= CRC[256 * (Long.BYTES - 1 - i) + ((int) (word >>> 8 * i) & 0xFF)];
       }
-      crc = update(crc, key[i]);
     }
-    return crc & (COUNT - 1);
-  }
-
-  private static int ofBytes(byte[] key, int from, int to) {
-    int crc = 0;
-    for (int i = from; i < to; i++) {
-      crc = update(crc, key[i]);
+    for (; at < to; at++) {
+      crc = crc << 8 ^ CRC[(crc >> 8 ^ key[at]) & 0xFF];
     }
-    return crc & (COUNT - 1);
-  }
-
-  private static int update(int crc, byte next) {
-    return crc << 8 ^ CRC[(crc >> 8 ^ next) & 0xFF];
+    return crc;
   }
 
   private static int indexOf(byte[] key, char sign, int from, int to) {
     int at = from;
+    for (; at + Long.BYTES <= to; at += Long.BYTES) {
+      long differences = LittleEndian.getLong(key, at) ^ sign * LOW_BITS;
+      if ((differences - LOW_BITS & ~differences & LOW_BITS << 7) != 0) {
+        break; // One of these eight bytes is the sign.
+      }
+    }
     while (at < to && key[at] != sign) {
       at++;
     }

@@ -73,8 +73,10 @@ final class Database implements Keyspace {
 
   @Override
   public long find(byte[] key, int offset, int length, Access access) {
-    long handle =
-        locate(key, offset, length, state.hasher.hash(key, offset, length), !state.frozen);
+    long handle = prefetched(key, offset, length);
+    if (handle == ABSENT) {
+      handle = locate(key, offset, length, state.hasher.hash(key, offset, length), !state.frozen);
+    }
     boolean countsAsHit = access == Access.READ || access == Access.STATS_ONLY;
     if (handle == ABSENT) {
       if (countsAsHit) {
@@ -95,6 +97,14 @@ final class Database implements Keyspace {
   @Override
   public void prefetch(Arguments keys, int first, int step) {
     entries.prefetch.read(keys, first, step);
+  }
+
+  /** Returns the key's entry if the last prefetch has found it, which saves a second lookup. */
+  private long prefetched(byte[] key, int offset, int length) {
+    long handle = entries.prefetch.hint(offset);
+    return handle != ABSENT && records.hasKey(handle, key, offset, length) && isLive(handle)
+        ? handle
+        : ABSENT;
   }
 
   @Override
@@ -249,16 +259,27 @@ final class Database implements Keyspace {
 
   @Override
   public long set(byte[] key, int offset, int length, StringValue value, long expiryMs) {
+    long old = prefetched(key, offset, length);
+    if (overwrite(old, value, expiryMs)) {
+      return old;
+    }
     long hash = state.hasher.hash(key, offset, length);
-    long old = locate(key, offset, length, hash);
-    if (old != ABSENT && strings.overwrite(old, value, expiryMs)) {
-      entries.use(old);
+    old = locate(key, offset, length, hash);
+    if (overwrite(old, value, expiryMs)) {
       return old;
     }
     allocator.prepare(hash, old);
     long created = strings.create(key, offset, length, value, expiryMs);
     entries.install(hash, old, created);
     return bigKeys.check(created);
+  }
+
+  private boolean overwrite(long handle, StringValue value, long expiryMs) {
+    boolean fits = handle != ABSENT && strings.overwrite(handle, value, expiryMs);
+    if (fits) {
+      entries.use(handle);
+    }
+    return fits;
   }
 
   @Override

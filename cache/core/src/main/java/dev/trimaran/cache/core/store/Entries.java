@@ -192,6 +192,7 @@ final class Entries {
 
   /** Marks a record as dead without freeing its overflow value. */
   private void markDead(long handle) {
+    prefetch.forgetHints();
     account(records.meta(handle), -1);
     records.meta(handle, 0);
     state.slabs.of(handle).log.markDead(handle, Records.size(records.shape(handle)));
@@ -204,6 +205,7 @@ final class Entries {
 
   /** Moves a record whose key hash is already known. */
   long move(long hash, long handle, int size, Log target) {
+    prefetch.forgetHints();
     long newHandle = target.reserve(size);
     System.arraycopy(
         records.array(handle),
@@ -302,6 +304,7 @@ final class Entries {
   }
 
   void clear() {
+    prefetch.forgetHints();
     small.clear();
     main.clear();
     replicas.clear();

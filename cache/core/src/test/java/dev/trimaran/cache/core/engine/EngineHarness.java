@@ -20,6 +20,11 @@ final class EngineHarness implements Journal {
   final CacheEngine engine;
   long nowMs = 1_000_000;
 
+  /** The monotonic clock, and how far each reading advances it. */
+  long nanos;
+
+  long tickNanos;
+
   EngineHarness() {
     this(7);
   }
@@ -27,14 +32,15 @@ final class EngineHarness implements Journal {
   EngineHarness(long seed) {
     SeededRandomness randomness = new SeededRandomness(seed);
     AtomicLong versions = new AtomicLong();
-
+    EngineContext usual = EngineContext.of(randomness, this);
     engine =
         new CacheEngine(
             listener ->
                 new Store(StoreConfig.defaults(), listener, versions::incrementAndGet, randomness),
             AllCommands.table(limits),
             limits,
-            EngineContext.of(randomness, this));
+            new EngineContext(
+                randomness, this, () -> nanos += tickNanos, usual.process(), usual.interpreter()));
   }
 
   User user() {

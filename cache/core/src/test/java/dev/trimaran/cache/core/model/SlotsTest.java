@@ -46,6 +46,29 @@ class SlotsTest {
   }
 
   @Test
+  void agreesWithTheDefinitionOfTheChecksumAtEveryLength() {
+    byte[] key = new byte[40];
+    int crc = 0;
+    for (int length = 1; length <= key.length; length++) {
+      key[length - 1] = (byte) (-38 * length);
+      crc ^= (key[length - 1] & 0xFF) << 8;
+      for (int bit = 0; bit < 8; bit++) {
+        crc = (crc & 0x8000) == 0 ? crc << 1 : crc << 1 ^ 0x1021;
+      }
+      assertThat(Slots.of(key, 0, length)).isEqualTo(crc & (Slots.COUNT - 1));
+    }
+  }
+
+  @Test
+  void findsAHashTagAtEveryPosition() {
+    for (int before = 0; before < 20; before++) {
+      byte[] key =
+          ("é".repeat(before % 3) + "x".repeat(before) + "{user1000}.following").getBytes(UTF_8);
+      assertThat(Slots.of(key, 0, key.length)).isEqualTo(3443);
+    }
+  }
+
+  @Test
   void hashesKeyBytesAsUnsigned() {
     assertThat(Slots.of(new byte[] {0, (byte) 0xff, (byte) 0x80}, 0, 3)).isEqualTo(4727);
   }

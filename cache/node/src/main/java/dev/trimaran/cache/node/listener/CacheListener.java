@@ -2,8 +2,6 @@ package dev.trimaran.cache.node.listener;
 
 import dev.trimaran.base.tls.ListenerTls;
 import dev.trimaran.base.tls.Tls;
-import dev.trimaran.cache.core.protocol.resp.Input;
-import dev.trimaran.cache.core.protocol.resp.Lookahead;
 import dev.trimaran.io.tls.TlsAcceptor;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -70,7 +68,6 @@ public final class CacheListener {
   private final ArrayDeque<Connection> resumeQueue = new ArrayDeque<>();
   private final ArrayDeque<Connection> postponed = new ArrayDeque<>();
   private final ArrayDeque<Connection> delayed = new ArrayDeque<>();
-  private final Lookahead lookahead = new Lookahead();
   private boolean catchingUp;
   private boolean catchingUpSoon;
   private final Traffic traffic = new Traffic();
@@ -374,6 +371,13 @@ public final class CacheListener {
     }
   }
 
+  void countRead(Connection from, int bytes) {
+    traffic.read(bytes);
+    if (loop instanceof SocketLoop sockets) {
+      sockets.polling().countRead(from.hashCode());
+    }
+  }
+
   /** Returns whether the event loop is currently iterating over ready sockets. */
   boolean isReading() {
     return loop instanceof SocketLoop sockets && sockets.isReading();
@@ -409,13 +413,6 @@ public final class CacheListener {
    * @param tls the TLS settings, or null for clear text
    */
   public void accept(Channel channel, @Nullable ListenerTls tls) {
-    int keepAlive = limits.keepAliveSeconds();
-    if (keepAlive > 0) {
-      channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
-      transport
-          .keepAlive(keepAlive, Math.max(1, keepAlive / 3), 3)
-          .forEach(channel.config()::setOption);
-    }
     if (tls != null) {
       TlsAcceptor.install(channel, tls, RESP, Tls.HANDSHAKE_TIMEOUT);
     }
@@ -496,17 +493,15 @@ public final class CacheListener {
     return inputs;
   }
 
-  /**
-   * Scans the requests that a connection has received but not executed, and prefetches the data of
-   * their keys. Returns the number of requests scanned.
-   */
-  int lookAhead(Connection connection, Input input) {
-    int requests = lookahead.scan(input);
-    if (lookahead.keys().count() + lookahead.members().count() > 1) {
-      commands.prefetch(connection, lookahead.keys(), lookahead.members());
+  /** This takes four system calls, which a connection that closes within a second does not need. */
+  private void keepAlive(Channel channel) {
+    int seconds = limits.keepAliveSeconds();
+    if (seconds > 0 && channel.isActive()) {
+      channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
+      transport
+          .keepAlive(seconds, Math.max(1, seconds / 3), 3)
+          .forEach(channel.config()::setOption);
     }
-    lookahead.release();
-    return requests;
   }
 
   private void sweepLater() {
@@ -519,6 +514,9 @@ public final class CacheListener {
     for (Connection connection : connections) {
       if (connection.isOverdue(now)) {
         overdue.add(connection);
+      }
+      if (connection.times.isFirstSweep()) {
+        keepAlive(connection.channel());
       }
       connection.trim();
     }

@@ -3,6 +3,7 @@ package dev.trimaran.cache.node.listener;
 import dev.trimaran.cache.core.model.Arguments;
 import dev.trimaran.cache.core.protocol.reply.Reply;
 import dev.trimaran.cache.core.protocol.resp.Input;
+import dev.trimaran.cache.core.protocol.resp.RequestBatch;
 import dev.trimaran.cache.core.protocol.resp.RequestParser;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -47,6 +48,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   private @Nullable ChannelHandlerContext context;
   private @Nullable UnsentReplies unsent;
   private final ReceivedRequests received;
+  final ReadTimes times = new ReadTimes();
   private @Nullable Object attachment;
 
   /**
@@ -58,6 +60,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   private boolean blocked;
   private boolean repliesHeld;
   private boolean running;
+  private boolean backToBack;
 
   /** Whether the next request waits until the recipients of earlier output have read some of it. */
   private boolean delayed;
@@ -78,8 +81,6 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   private boolean killed;
 
   private boolean listening;
-  private long lastReadNanos;
-  private long partialSinceNanos;
   private long readBytes;
   private long progressMark;
   private int checksWithoutProgress;
@@ -214,8 +215,14 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   void catchUp() {
     resumeScheduled = false;
     if (!repliesHeld) {
+      boolean hadPostponed = received.postponed() != null;
       run();
-      sendBurst();
+      if (hadPostponed && received.postponed() == null) {
+        scheduleResume(); // The other clients' scripts run first, and all replies are sent
+        // together.
+      } else {
+        sendBurst();
+      }
     }
   }
 
@@ -241,6 +248,11 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   /** Returns whether a request from this connection is running. */
   public boolean isRunning() {
     return running;
+  }
+
+  /** Returns whether the running request has started immediately after the previous one. */
+  public boolean isBackToBack() {
+    return backToBack;
   }
 
   /** Closes the connection after all replies have been sent. */
@@ -284,7 +296,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   public void channelActive(ChannelHandlerContext ctx) {
     context = ctx;
     unsent = listener.unsent(ctx.channel(), this::onWritten);
-    lastReadNanos = listener.nanoTime();
+    times.read(listener.nanoTime());
     if (!listener.admit(this)) {
       closing = true;
       reply.error("ERR max number of clients reached");
@@ -319,9 +331,9 @@ public final class Connection extends ChannelInboundHandlerAdapter {
       if (closing) {
         return;
       }
-      lastReadNanos = listener.nanoTime();
+      times.read(listener.nanoTime());
       int length = read.readableBytes();
-      listener.traffic().read(length);
+      listener.countRead(this, length);
       if ((long) queryBytes() + length > listener.limits().queryBytes()) {
         listener.log().info("closing a client that exceeded its query buffer limit");
         listener.traffic().countQueryLimitDisconnect();
@@ -376,6 +388,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
       return;
     }
     running = true;
+    backToBack = false;
     Arguments first = received.postponed();
     if (first != null && mayRun() && !inputFromTask && !listener.isReading()) {
       received.removePostponed();
@@ -384,7 +397,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     Input from = received.input();
     if (from != null) {
       runAll(from);
-      trackPartialRequest(from);
+      times.awaitsRest(mayRun() && received.postponed() == null && !from.isEmpty());
     }
     if (closing) {
       received.clear();
@@ -402,21 +415,12 @@ public final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   private void runAll(Input from) {
-    int ahead = 0;
-    while (received.postponed() == null && mayRun()) {
-      if (ahead-- == 0) {
-        ahead = listener.lookAhead(this, from) - 1;
-      }
-      RequestParser.Outcome outcome = parser.next(from);
-      if (outcome == RequestParser.Outcome.INCOMPLETE) {
+    RequestBatch batch = listener.inputs().borrowBatch();
+    while (received.postponed() == null && mayRun() && !from.isEmpty()) {
+      Arguments request = nextRequest(batch, from);
+      if (request == null) {
         break;
       }
-      if (outcome == RequestParser.Outcome.BROKEN) {
-        reply.error(parser.error());
-        closing = true;
-        break;
-      }
-      Arguments request = parser.arguments();
       if ((inputFromTask || listener.isReading())
           && listener.commands().mayTakeLong(this, request)) {
         received.postpone(request);
@@ -425,28 +429,44 @@ public final class Connection extends ChannelInboundHandlerAdapter {
         execute(request);
       }
     }
+    listener.inputs().release(batch);
+  }
+
+  private @Nullable Arguments nextRequest(RequestBatch batch, Input from) {
+    Arguments request = batch.next(parser, from);
+    if (request == null) {
+      backToBack = false;
+      batch.fill(parser, from);
+      if (batch.keys().count() + batch.members().count() > 1) {
+        listener.commands().prefetch(this, batch.keys(), batch.members());
+      }
+      request = batch.next(parser, from);
+    }
+    if (request != null) {
+      return request;
+    }
+    RequestParser.Outcome outcome = parser.next(from);
+    if (outcome == RequestParser.Outcome.BROKEN) {
+      reply.error(parser.error());
+      closing = true;
+    }
+    return outcome == RequestParser.Outcome.REQUEST ? parser.arguments() : null;
   }
 
   private void execute(Arguments request) {
     HeapShare heap = listener.heap();
     long chunkBytes = heap.chunkBytes();
     blocked = !listener.commands().request(this, request);
+    backToBack = true;
     if (reply.length() >= (reply.isContiguous() ? SEND_THRESHOLD_BYTES : CHUNKED_THRESHOLD_BYTES)
         || reply.hasOverflowed()
         || (reply.length() > Reply.INITIAL_BYTES / 2 && heap.isTight())) {
+      backToBack = false;
       sendBurst();
     }
     if (heap.chunkBytes() > chunkBytes && heap.isTight()) {
       delayed = true;
       listener.delay(this);
-    }
-  }
-
-  private void trackPartialRequest(Input from) {
-    if (!mayRun() || received.postponed() != null || from.isEmpty()) {
-      partialSinceNanos = 0;
-    } else if (partialSinceNanos == 0) {
-      partialSinceNanos = lastReadNanos;
     }
   }
 
@@ -516,17 +536,13 @@ public final class Connection extends ChannelInboundHandlerAdapter {
       return false;
     }
     ClientLimits limits = listener.limits();
-    boolean idle =
-        limits.idleSeconds() > 0
-            && !blocked
-            && !listening
-            && nowNanos - lastReadNanos > limits.idleSeconds() * 1_000_000_000L;
+    boolean idle = !blocked && !listening && times.isIdle(nowNanos, limits);
     boolean stuck =
         !closing
             && unsent().isStuck(received.input() != null && !blocked && !repliesHeld, nowNanos);
     return idle
         || stuck
-        || hasPartialRequestTimedOut(nowNanos, limits)
+        || times.hasPartialRequestTimedOut(nowNanos, limits, queryBytes())
         || exceedsOutputLimit(nowNanos);
   }
 
@@ -539,18 +555,6 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     if (!received.isEmpty()) {
       scheduleResume(); // Other clients may have drained their replies and freed space.
     }
-  }
-
-  /**
-   * Returns whether a partially received request has exceeded its timeout. The timeout is extended
-   * by one second for each KiB received.
-   */
-  private boolean hasPartialRequestTimedOut(long nowNanos, ClientLimits limits) {
-    if (partialSinceNanos == 0 || limits.frameSeconds() == 0) {
-      return false;
-    }
-    long allowed = limits.frameSeconds() + queryBytes() / 1024L;
-    return nowNanos - partialSinceNanos > allowed * 1_000_000_000L;
   }
 
   private boolean exceedsOutputLimit(long nowNanos) {
@@ -575,7 +579,7 @@ public final class Connection extends ChannelInboundHandlerAdapter {
     return Objects.requireNonNull(unsent, "the connection is not open yet");
   }
 
-  private Channel channel() {
+  Channel channel() {
     return Objects.requireNonNull(context, "the connection is not open yet").channel();
   }
 }

@@ -1,6 +1,7 @@
 package dev.trimaran.cache.node.listener;
 
 import dev.trimaran.cache.core.protocol.resp.Input;
+import dev.trimaran.cache.core.protocol.resp.RequestBatch;
 import java.util.ArrayDeque;
 
 /**
@@ -11,6 +12,7 @@ import java.util.ArrayDeque;
 final class InputPool {
 
   private static final int MAX_SPARE = 64;
+  private static final int MAX_SPARE_BATCHES = 2;
 
   /** The room after a long argument, for the bytes that arrive in the same read as its end. */
   private static final int SLACK_BYTES = 64 << 10;
@@ -20,6 +22,9 @@ final class InputPool {
 
   /** The arrays of long requests, which are kept apart so that short requests do not hold them. */
   private final ArrayDeque<byte[]> spareArrays = new ArrayDeque<>();
+
+  /** Holds more than one batch only after other clients were served during a long request. */
+  private final ArrayDeque<RequestBatch> batches = new ArrayDeque<>();
 
   private int minSpare;
   private long spareBytes;
@@ -35,6 +40,17 @@ final class InputPool {
     Input buffer = pooled == null ? new Input() : pooled;
     spareBytes -= pooled == null ? 0 : pooled.capacity();
     return buffer;
+  }
+
+  RequestBatch borrowBatch() {
+    return batches.isEmpty() ? new RequestBatch() : batches.removeLast();
+  }
+
+  void release(RequestBatch batch) {
+    batch.release();
+    if (batches.size() < MAX_SPARE_BATCHES) {
+      batches.addLast(batch);
+    }
   }
 
   /** Counts the memory of buffers that connections hold. A negative argument releases it. */

@@ -15,10 +15,16 @@ final class SocketLoop extends SingleThreadIoEventLoop {
   /** Netty's default is a second, during which a stream of tasks keeps out sockets and timers. */
   private static final long MAX_TASK_NANOS = 1_000_000;
 
+  private final BusyPolling polling;
   private boolean reading;
 
-  SocketLoop(IoHandlerFactory sockets, ThreadFactory threads) {
+  SocketLoop(IoHandlerFactory sockets, ThreadFactory threads, BusyPolling polling) {
     super(null, threads, sockets);
+    this.polling = polling;
+  }
+
+  BusyPolling polling() {
+    return polling;
   }
 
   @Override

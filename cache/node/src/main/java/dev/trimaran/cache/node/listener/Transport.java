@@ -109,13 +109,14 @@ public enum Transport {
             return new FastThreadLocalThread(threadGroup, work, numbered, STACK_BYTES);
           }
         };
+    BusyPolling polling = BusyPolling.create();
     IoHandlerFactory factory =
         switch (resolved()) {
-          case EPOLL -> EpollIoHandler.newFactory(0, BusyPolling.factory());
+          case EPOLL -> EpollIoHandler.newFactory(0, () -> polling);
           case IO_URING -> IoUringIoHandler.newFactory();
           case AUTO, NIO -> NioIoHandler.newFactory();
         };
-    return new SocketLoop(factory, threads);
+    return new SocketLoop(factory, threads, polling);
   }
 
   public Class<? extends SocketChannel> channel() {

@@ -93,9 +93,9 @@ public final class EngineLoop implements RequestHandler {
   private @Nullable Persistence persistence;
   private @Nullable CacheListener listener;
   private final ValueLimits limits = new ValueLimits();
-  private boolean timeIsFresh;
   private boolean closed;
   private long commands;
+  private long lastEndNanos;
   private volatile DiskState diskState = DiskState.WRITABLE;
   private volatile boolean restrictsAccess = true;
   private volatile CacheStats stats = CacheStats.NONE;
@@ -302,16 +302,17 @@ public final class EngineLoop implements RequestHandler {
 
   @Override
   public boolean request(Connection connection, Arguments arguments) {
-    if (!timeIsFresh) {
+    if (!connection.isBackToBack()) {
       timer.read();
-      timeIsFresh = true;
     }
     commands++;
     storeLock.lock();
+    engine.timeFrom(connection.isBackToBack() ? lastEndNanos : CacheEngine.UNKNOWN_TIME);
     try {
       return role.request(client(connection), arguments, connection.reply(), timer.lastMs())
           && !isWaiting(connection);
     } finally {
+      lastEndNanos = engine.timeFrom(CacheEngine.UNKNOWN_TIME);
       storeLock.unlock();
     }
   }
@@ -343,7 +344,6 @@ public final class EngineLoop implements RequestHandler {
 
   @Override
   public boolean burstEnds(Connection connection) {
-    timeIsFresh = false;
     if (script.isBusy()) {
       return true;
     }

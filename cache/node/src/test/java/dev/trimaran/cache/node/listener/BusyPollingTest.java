@@ -11,7 +11,7 @@ class BusyPollingTest {
 
   private long now = Long.MAX_VALUE - 10;
   private int ready;
-  private final BusyPolling lingering = new BusyPolling(() -> now);
+  private final BusyPolling lingering = new BusyPolling(() -> now, true);
 
   private int next(boolean hasTasks) throws Exception {
     return lingering.calculateStrategy(() -> ready, hasTasks);
@@ -39,6 +39,28 @@ class BusyPollingTest {
   @Test
   void pollsBrieflyAndThenSleeps() throws Exception {
     inVain();
+  }
+
+  @Test
+  void pollsOnlyWhileFewClientsAreActive() throws Exception {
+    readFrom(BusyPolling.FEW_CLIENTS + 1);
+    assertThat(next(false)).isEqualTo(SELECT);
+    assertThat(next(true)).isZero();
+
+    readFrom(BusyPolling.FEW_CLIENTS);
+    inVain();
+  }
+
+  private void readFrom(int clients) {
+    for (int i = 0; i < BusyPolling.SAMPLED_READS; i++) {
+      lingering.countRead(i % clients);
+    }
+  }
+
+  @Test
+  void neverPollsOnASingleProcessor() throws Exception {
+    assertThat(new BusyPolling(() -> now, false).calculateStrategy(() -> 0, false))
+        .isEqualTo(SELECT);
   }
 
   @Test

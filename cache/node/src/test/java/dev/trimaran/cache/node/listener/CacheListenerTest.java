@@ -1,5 +1,6 @@
 package dev.trimaran.cache.node.listener;
 
+import static io.netty.channel.ChannelOption.SO_KEEPALIVE;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -15,6 +16,7 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -96,6 +98,16 @@ final class CacheListenerTest {
     try (ByteClient wire = connect()) {
       assertThat(wire.say("*1\r\n$4\r\nPING\r\n").hear(7)).isEqualTo(PONG);
       assertThat(wire.say("ECHO 'a b'\r\n").hear(9)).isEqualTo("$3\r\na b\r\n");
+    }
+  }
+
+  @Test
+  void aConnectionThatStaysOpenGetsKeepAliveProbes() throws IOException {
+    Callable<Boolean> isProbed =
+        () -> listener.connections().iterator().next().channel().config().getOption(SO_KEEPALIVE);
+    try (ByteClient wire = connect()) {
+      assertThat(wire.say("PING\r\n").hear(7)).isEqualTo(PONG);
+      Await.until("keepalive is on", () -> loop.submit(isProbed).get());
     }
   }
 

@@ -93,6 +93,11 @@ public final class HashValue implements CollectionValue, Sampleable {
   }
 
   @Override
+  public int prefetchLevel(int level) {
+    return table == null ? list.prefetchLevel(level) : 1;
+  }
+
+  @Override
   public HashValue copy() {
     HashValue result = new HashValue(seed);
     result.reportsListpack = reportsListpack;

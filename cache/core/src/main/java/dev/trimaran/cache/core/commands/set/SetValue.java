@@ -85,6 +85,11 @@ public final class SetValue implements CollectionValue, Sampleable {
   }
 
   @Override
+  public int prefetchLevel(int level) {
+    return list == null ? 1 : list.prefetchLevel(level);
+  }
+
+  @Override
   public SetValue copy() {
     SetValue result = new SetValue(seed);
     if (integers != null) {

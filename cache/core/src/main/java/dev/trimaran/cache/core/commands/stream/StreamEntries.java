@@ -27,6 +27,9 @@ final class StreamEntries {
   /** The cached result of {@link #firstId}. Cleared when an entry is removed. */
   private @Nullable StreamId firstId;
 
+  /** The cached result of {@link #tail()}. Cleared when a chunk is added or removed. */
+  private @Nullable StreamChunk tail;
+
   StreamEntries(Footprint footprint) {
     this.footprint = footprint;
   }
@@ -121,7 +124,10 @@ final class StreamEntries {
   }
 
   private @Nullable StreamChunk tail() {
-    return chunks.isEmpty() ? null : chunks.lastEntry().getValue();
+    if (tail == null && !chunks.isEmpty()) {
+      tail = chunks.lastEntry().getValue();
+    }
+    return tail;
   }
 
   /** Returns the memory that growing or sealing the last chunk may need. */
@@ -157,12 +163,14 @@ final class StreamEntries {
 
   void add(StreamChunk chunk) {
     chunks.put(chunk.base(), chunk);
+    tail = null;
     footprint.add(chunk.bytes());
     length += chunk.live();
   }
 
   private void remove(StreamChunk chunk) {
     chunks.remove(chunk.base());
+    tail = null;
     footprint.add(-chunk.bytes());
     length -= chunk.live();
     firstId = null;

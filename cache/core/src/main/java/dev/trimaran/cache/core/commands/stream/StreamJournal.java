@@ -115,7 +115,7 @@ final class StreamJournal {
     }
   }
 
-  private StreamJournal bytes(byte[] bytes, int offset, int size) {
+  StreamJournal bytes(byte[] bytes, int offset, int size) {
     reserve(size);
     System.arraycopy(bytes, offset, array, length, size);
     return added(size);

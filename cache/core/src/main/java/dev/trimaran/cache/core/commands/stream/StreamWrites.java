@@ -61,8 +61,9 @@ final class StreamWrites {
     stream.append(id, call.arguments(), first, limits);
     journal.begin("XADD").argument(call, 1);
     long removed = trim(stream.entries(), options.trim());
-    journal.id(id).arguments(call, first).end(call);
-    Streams.reply(call.reply(), id);
+    byte[] idText = id.text();
+    journal.bytes(idText, 0, idText.length).arguments(call, first).end(call);
+    call.reply().bulk(idText);
     Streams.reportChange(call, 1, "xadd");
     if (removed > 0) {
       call.event(call.keys(), KeyEvent.STREAM, "xtrim", 1);

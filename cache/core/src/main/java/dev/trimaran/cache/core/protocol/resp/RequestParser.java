@@ -147,6 +147,36 @@ public final class RequestParser {
     return outcome;
   }
 
+  /** Returns whether the parser is between two requests, and the ordinary limits apply. */
+  boolean mayPeek() {
+    return remainingArgs == 0 && searched == 0 && !unauthenticated;
+  }
+
+  /**
+   * Adds the arguments of the request at an offset of the input's array, and returns its end.
+   * Returns -1, perhaps after adding some arguments, unless the request is complete, and has few
+   * and short arguments.
+   */
+  int peek(Input input, int from, Arguments into) {
+    byte[] array = input.array();
+    int end = input.end();
+    int count = mayPeek() ? shortNumber(array, from, end, '*') : UNKNOWN;
+    if (count <= 0 || count > Math.min(MAX_IDLE_ARGUMENTS, limits.arguments())) {
+      return UNKNOWN;
+    }
+    int at = from + lineSize(count);
+    for (int i = 0; i < count; i++) {
+      int length = shortNumber(array, at, end, '$');
+      at += lineSize(length);
+      if (length == UNKNOWN || length > limits.bulkBytes() || end - at < length + 2) {
+        return UNKNOWN;
+      }
+      into.add(at, length);
+      at += length + 2;
+    }
+    return at;
+  }
+
   /** Parses the next request. A complete request is consumed from the input. */
   public Outcome next(Input input) {
     while (true) {

@@ -11,6 +11,8 @@ import dev.trimaran.cache.core.model.ValueType;
  */
 public interface CollectionValue {
 
+  int PREFETCH_LEVELS = 3;
+
   ValueType type();
 
   /** Returns the estimated heap usage in bytes, including object overhead. Runs in O(1). */
@@ -45,6 +47,14 @@ public interface CollectionValue {
    * has no meaning; it only prevents the compiler from optimizing the memory reads away.
    */
   default int prefetch(Arguments members) {
+    return 0;
+  }
+
+  /**
+   * Prefetches the objects that are {@code level} references away from this one, if the collection
+   * is small. The return value has no meaning.
+   */
+  default int prefetchLevel(int level) {
     return 0;
   }
 

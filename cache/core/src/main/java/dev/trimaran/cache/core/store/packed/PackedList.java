@@ -35,6 +35,11 @@ public final class PackedList {
     return SHALLOW_BYTES + Bytes.padded(data.length);
   }
 
+  /** Prefetches this object at level 1, and both ends of its array at level 2. */
+  public int prefetchLevel(int level) {
+    return level == 0 ? 0 : level == 1 || end == 0 ? end : data[0] + data[end - 1];
+  }
+
   /** Points the view at the element at {@code at}. */
   public View view(int at, View into) {
     int length = Varints.readInt(data, at);
