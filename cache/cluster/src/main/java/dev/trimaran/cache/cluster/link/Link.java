@@ -29,6 +29,12 @@ public final class Link {
     /** Handles a message, whose bytes are valid only during the call. */
     void received(Peer from, WireReader message);
 
+    /** Shows a message that will be received after the next {@link #prefetch}. */
+    default void preview(WireReader message) {}
+
+    /** Lets the listener load what the previewed messages need into the CPU cache. */
+    default void prefetch() {}
+
     /** Signals that messages in flight, in either direction, were discarded and will not arrive. */
     void reset(Peer peer);
 

@@ -9,6 +9,8 @@ import dev.trimaran.cache.core.store.packed.View;
 /** Joins the frames of a link into messages, each of which starts with its length. */
 final class MessageAssembler {
 
+  private static final int PREVIEWED_MESSAGES = 32;
+
   private final Peer peer;
   private final Link.Listener listener;
 
@@ -26,9 +28,28 @@ final class MessageAssembler {
   /** Delivers the messages that end in a frame. */
   void add(View frame) {
     int end = frame.offset() + frame.length();
+    int previewed = 0;
     for (int at = frame.offset(); at < end; ) {
+      if (at >= previewed && partial.length() == 0 && bytesToSkip == 0) {
+        previewed = preview(frame.array(), at, end);
+      }
       at += consume(frame.array(), at, end - at);
     }
+  }
+
+  /** Shows the next whole messages to the listener, and returns their end. */
+  private int preview(byte[] array, int from, int end) {
+    int at = from;
+    for (int i = 0; i < PREVIEWED_MESSAGES && end - at >= Integer.BYTES; i++) {
+      int size = LittleEndian.getInt(array, at);
+      if (size > end - at - Integer.BYTES) {
+        break;
+      }
+      listener.preview(new WireReader(array, at + Integer.BYTES, size));
+      at += Integer.BYTES + size;
+    }
+    listener.prefetch();
+    return at;
   }
 
   /** Returns the number of bytes used, which all belong to one message. */

@@ -21,9 +21,10 @@ final class PeerStream {
   /** The number of shards that may be compared or resynced at the same time. */
   private static final int MAX_RESYNCS = 8;
 
-  /** The limits on the size of a batch, in bytes. */
-  private static final long MIN_BATCH = 256 << 10;
+  /** The limits on the size of a batch, in bytes. Writes to all shards wait behind each batch. */
+  private static final long MIN_BATCH = 48 << 10;
 
+  private static final long MIN_URGENT_BATCH = 512 << 10;
   private static final long MAX_BATCH = 4 << 20;
 
   final Peer peer;
@@ -118,7 +119,8 @@ final class PeerStream {
     if (allowance <= 0 && !isUrgent) {
       return 0;
     }
-    long batch = Math.clamp(link.inFlightBytes(), (isUrgent ? 2 : 1) * MIN_BATCH, MAX_BATCH);
+    long batch =
+        Math.clamp(link.inFlightBytes(), isUrgent ? MIN_URGENT_BATCH : MIN_BATCH, MAX_BATCH);
     long before = link.written();
     long left = batch;
     int running = 0;

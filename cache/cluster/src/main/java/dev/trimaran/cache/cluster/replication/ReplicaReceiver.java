@@ -98,6 +98,18 @@ public final class ReplicaReceiver implements Link.Listener {
   }
 
   @Override
+  public void preview(WireReader message) {
+    if (!loading) {
+      replicas.preview(message);
+    }
+  }
+
+  @Override
+  public void prefetch() {
+    replicas.prefetch();
+  }
+
+  @Override
   public void received(Peer from, WireReader message) {
     if (loading) {
       return;

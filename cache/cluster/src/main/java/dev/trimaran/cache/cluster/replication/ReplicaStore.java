@@ -14,6 +14,7 @@ import dev.trimaran.cache.core.model.CommandException;
 import dev.trimaran.cache.core.model.Slots;
 import dev.trimaran.cache.core.store.ShardStore;
 import dev.trimaran.cache.core.store.keyspace.DatabaseKey;
+import dev.trimaran.cache.core.store.packed.View;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.function.LongPredicate;
@@ -31,6 +32,8 @@ public final class ReplicaStore {
   /** The time at which entry records are applied, so that nothing in them has expired. */
   private static final long BEFORE_ALL_EXPIRY = 0;
 
+  private static final byte[] NO_BYTES = new byte[0];
+
   final ShardStore store;
   final RoutedEngine engine;
   final Storage storage;
@@ -39,6 +42,8 @@ public final class ReplicaStore {
   final ReplicationCounts counts = new ReplicationCounts();
   private List<Replica> all;
   private Arguments effect = new Arguments();
+  private final Arguments previewedKeys = new Arguments();
+  private final View previewed = new View();
   private final Wire record = new Wire();
   private final ReplicaLoader loader = new ReplicaLoader(this);
   private long stamp = OWN_DATA;
@@ -183,6 +188,34 @@ public final class ReplicaStore {
           storage.append(record.array(), 0, record.length());
         });
     storage.replaced();
+  }
+
+  /** If a message is a unit for database 0, notes the first argument of its first effect. */
+  void preview(WireReader in) {
+    if (in.small() != RecordKind.UNIT.code()) {
+      return;
+    }
+    in.small(); // The shard, the two versions and the time.
+    in.fixed();
+    in.fixed();
+    in.number();
+    if (in.hasMore() && in.small() == 0 && in.small() > 1) {
+      in.view(previewed);
+      in.view(previewed);
+      if (previewedKeys.count() == 0) {
+        previewedKeys.begin(in.array());
+      }
+      previewedKeys.add(previewed.offset(), previewed.length());
+    }
+  }
+
+  /** Loads the entries of the previewed keys into the CPU cache. */
+  void prefetch() {
+    if (previewedKeys.count() > 1) {
+      store.databases().database(0).prefetch(previewedKeys, 0, 1);
+    }
+    previewedKeys.begin(NO_BYTES);
+    previewed.of(NO_BYTES);
   }
 
   /** Applies a record without logging it. */
