@@ -114,6 +114,11 @@ final class FaultyDisk implements Disk {
     }
 
     @Override
+    public boolean isCached(long position, int length) {
+      return file.isCached(position, length);
+    }
+
+    @Override
     public void write(long position, ByteBuffer data, Completion completion) {
       if (admit(position + data.remaining(), completion)) {
         file.write(position, data, completion);

@@ -20,6 +20,14 @@ public interface DiskFile {
   int read(long position, ByteBuffer into) throws IOException;
 
   /**
+   * Returns whether a {@link #read} of this range would find all of it in the operating system's
+   * cache, and so would not wait for the disk. Returns false if that is unknown.
+   */
+  default boolean isCached(long position, int length) {
+    return false;
+  }
+
+  /**
    * Writes {@code data} at {@code position}, extending the file if necessary. The caller must not
    * touch the buffer until the operation completes. The data is not durable until a later {@link
    * #sync} completes. The operation fails with a {@link DiskFullException} if the disk is full.

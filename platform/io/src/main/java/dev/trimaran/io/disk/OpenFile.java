@@ -1,14 +1,17 @@
 package dev.trimaran.io.disk;
 
 import dev.trimaran.base.Checks;
+import dev.trimaran.base.file.Platform;
 import dev.trimaran.base.port.Completion;
 import dev.trimaran.base.port.DiskFile;
 import dev.trimaran.base.port.DiskFullException;
 import dev.trimaran.io.loop.ReadPool;
 import java.io.EOFException;
 import java.io.IOException;
+import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.channels.FileChannel.MapMode;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.function.Consumer;
@@ -71,6 +74,21 @@ final class OpenFile implements DiskFile {
   @Override
   public int read(long position, ByteBuffer into) throws IOException {
     return ReadPool.call(() -> readFully(position, into));
+  }
+
+  /** The mapping is never accessed, because an I/O error there could crash the process. */
+  @Override
+  public boolean isCached(long position, int length) {
+    if (Platform.isWindows()) {
+      return false; // Windows does not tell, and cannot truncate a mapped file.
+    }
+    try (Arena arena = Arena.ofConfined()) {
+      FileChannel channel = reader();
+      long existing = Math.min(length, channel.size() - position);
+      return existing > 0 && channel.map(MapMode.READ_ONLY, position, existing, arena).isLoaded();
+    } catch (IOException _) {
+      return false; // The read reports the error.
+    }
   }
 
   private int readFully(long position, ByteBuffer into) throws IOException {

@@ -13,6 +13,7 @@ import dev.trimaran.io.loop.ThreadLoops;
 import dev.trimaran.testsupport.Await;
 import dev.trimaran.testsupport.ChildJvm;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
@@ -53,6 +54,23 @@ class FileDiskTest {
         .hasMessageContaining("the data directory is in use: " + directory);
     disk.close();
     FileDisk.open(directory, "two").close();
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void knowsWhichBytesTheOperatingSystemHasCached() throws IOException {
+    long hole = 64 << 20;
+    try (var sparse = new RandomAccessFile(directory.resolve("file").toFile(), "rw")) {
+      sparse.seek(2 * hole);
+      sparse.write(new byte[100]);
+    }
+    try (FileDisk disk = FileDisk.open(directory, "one")) {
+      DiskFile file = disk.open("file", IoQueue.BULK);
+
+      assertThat(file.isCached(2 * hole + 1, 10_000)).isTrue();
+      assertThat(file.isCached(hole, 100)).isFalse();
+      assertThat(file.isCached(3 * hole, 100)).isFalse();
+    }
   }
 
   /** Tries to lock a directory. Runs in a separate process. */

@@ -4,14 +4,15 @@ import static java.util.Objects.requireNonNull;
 
 import dev.trimaran.base.InvariantViolation;
 import dev.trimaran.base.codec.DecodeException;
+import dev.trimaran.base.memory.MemoryOnly;
 import dev.trimaran.events.core.codec.CommandCodec;
 import dev.trimaran.events.core.model.EventCommand;
 import dev.trimaran.events.core.state.EventState;
 import dev.trimaran.events.core.state.LoadedCommand;
 import dev.trimaran.events.core.stream.RowKeys;
 import dev.trimaran.events.core.table.ChangedRows;
+import dev.trimaran.events.node.model.DiskReads;
 import dev.trimaran.events.node.model.IndexSink;
-import dev.trimaran.events.node.model.MemoryOnly;
 import dev.trimaran.events.node.table.EventTable;
 import dev.trimaran.events.node.table.TableContext;
 import dev.trimaran.raft.core.model.Entry;
@@ -103,7 +104,7 @@ final class Batch {
             () -> LoadedCommand.load(command, keys, table);
         LoadedCommand loaded = mayWait ? load.run() : MemoryOnly.attempt(load);
         CompletableFuture<LoadedCommand> read =
-            loaded == null ? MemoryOnly.repeat(load, pool) : null;
+            loaded == null ? DiskReads.repeat(load, pool) : null;
         started = read == null ? started : CompletableFuture.allOf(started, read);
         commands.add(new Loaded(entry.index(), loaded, read));
         bytes += entry.data().length + maxRows(command, loaded) * ChangedRows.ROW_BYTES;

@@ -2,13 +2,13 @@ package dev.trimaran.events.node.read;
 
 import dev.trimaran.base.codec.DecodeException;
 import dev.trimaran.base.memory.HeapSizes;
+import dev.trimaran.base.memory.MemoryOnly;
 import dev.trimaran.events.core.codec.CommandCodec;
 import dev.trimaran.events.core.codec.EventCursor;
 import dev.trimaran.events.core.codec.StoredEvent;
 import dev.trimaran.events.core.filter.EventSelector;
 import dev.trimaran.events.core.model.EventId;
 import dev.trimaran.events.node.memory.LruCache;
-import dev.trimaran.events.node.model.MemoryOnly;
 import dev.trimaran.events.node.model.ReadMeter;
 import dev.trimaran.events.node.storage.EventIndex;
 import dev.trimaran.raft.core.model.Entry;
@@ -171,8 +171,10 @@ final class EntryEvents implements AutoCloseable {
     dropEntries();
     int count = Math.clamp(last - entry + 1, 1, MAX_ENTRIES);
     int maxBytes = Math.clamp(budget.payloadBytes(), MIN_READ_BYTES, MAX_READ_BYTES);
-    MemoryOnly.beforeDiskRead();
-    sources.logReads.acquireUninterruptibly();
+    if (!sources.logReads.tryAcquire()) {
+      MemoryOnly.beforeDiskRead();
+      sources.logReads.acquireUninterruptibly();
+    }
     try {
       entries =
           sources.log instanceof PartialLog partial
@@ -191,6 +193,7 @@ final class EntryEvents implements AutoCloseable {
 
   private EventCursor<IOException> openLarge(PartialLog log, long entry)
       throws IOException, DecodeException {
+    MemoryOnly.beforeDiskRead();
     ReadMeter.reserve(LargeCommand.HEAP_BYTES);
     LargeCommand command = log.open(entry);
     large = command;

@@ -1,13 +1,13 @@
 package dev.trimaran.events.node.storage;
 
 import dev.trimaran.base.codec.DecodeException;
+import dev.trimaran.base.memory.MemoryOnly;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.DiskFile;
 import dev.trimaran.events.core.index.SealedSegment;
 import dev.trimaran.events.core.index.Section;
 import dev.trimaran.events.core.index.SegmentDirectory;
 import dev.trimaran.events.node.memory.LruCache;
-import dev.trimaran.events.node.model.MemoryOnly;
 import dev.trimaran.raft.node.model.DamagedFileException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,6 +1,7 @@
 package dev.trimaran.events.node.table;
 
 import dev.trimaran.base.codec.DecodeException;
+import dev.trimaran.base.memory.MemoryOnly;
 import dev.trimaran.base.port.DiskFile;
 import dev.trimaran.events.core.model.Direction;
 import dev.trimaran.events.core.model.PlantedBug;
@@ -10,7 +11,6 @@ import dev.trimaran.events.core.table.RowKey;
 import dev.trimaran.events.core.table.Rows;
 import dev.trimaran.events.core.table.Run;
 import dev.trimaran.events.core.table.RunReader;
-import dev.trimaran.events.node.model.MemoryOnly;
 import dev.trimaran.events.node.storage.FileReads;
 import dev.trimaran.events.node.storage.IndexCaches;
 import dev.trimaran.raft.node.model.DamagedFileException;

@@ -1,14 +1,15 @@
 package dev.trimaran.events.node.write;
 
+import dev.trimaran.base.memory.MemoryOnly;
 import dev.trimaran.events.core.model.CommandResult;
 import dev.trimaran.events.core.model.EventCommand;
 import dev.trimaran.events.core.model.ExpectedRevision;
 import dev.trimaran.events.core.model.StreamAppend;
 import dev.trimaran.events.core.model.StreamNames;
 import dev.trimaran.events.core.state.LoadedCommand;
+import dev.trimaran.events.node.model.DiskReads;
 import dev.trimaran.events.node.model.EventReader;
 import dev.trimaran.events.node.model.EventWriter;
-import dev.trimaran.events.node.model.MemoryOnly;
 import dev.trimaran.raft.node.RaftException;
 import java.io.IOException;
 import java.util.List;
@@ -92,7 +93,7 @@ public final class WriteQueue {
   private CompletableFuture<?> startLoading(EventCommand command) {
     MemoryOnly.Work<Boolean, IOException> load = () -> lookUp(LoadedCommand.writes(command));
     try {
-      return MemoryOnly.attempt(load) != null ? IN_MEMORY : MemoryOnly.repeat(load, pool);
+      return MemoryOnly.attempt(load) != null ? IN_MEMORY : DiskReads.repeat(load, pool);
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.base.memory.MemoryOnly;
 import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.base.random.SeededRandomness;
 import dev.trimaran.events.client.log.AppendEventsRequest;
@@ -27,7 +28,6 @@ import dev.trimaran.events.node.api.protocol.Failures;
 import dev.trimaran.events.node.budget.CallMemory;
 import dev.trimaran.events.node.log.EventLogContext;
 import dev.trimaran.events.node.log.EventLogService;
-import dev.trimaran.events.node.model.MemoryOnly;
 import dev.trimaran.events.node.model.ScavengeStatus;
 import dev.trimaran.events.node.write.Truncation;
 import dev.trimaran.io.SystemClock;

@@ -17,6 +17,7 @@ final class StalledDisk {
   private final Set<Thread> waiting = ConcurrentHashMap.newKeySet();
   private volatile CompletableFuture<Boolean> resumed = new CompletableFuture<>();
   private volatile boolean isStalled;
+  private volatile boolean isCached;
   private volatile Thread forbidden = new Thread(() -> {});
 
   Disk decorate(Disk disk) {
@@ -26,6 +27,9 @@ final class StalledDisk {
   private <T> T decorate(Class<T> port, T target) {
     InvocationHandler handler =
         (proxy, method, arguments) -> {
+          if (method.getName().equals("isCached")) {
+            return isCached;
+          }
           if (target instanceof DiskFile file && method.getName().equals("read") && isStalled) {
             await(file);
           }
@@ -55,6 +59,11 @@ final class StalledDisk {
   void stall() {
     forbidden = Thread.currentThread();
     isStalled = true;
+  }
+
+  /** Makes the files report that the operating system has all of their bytes in memory. */
+  void cacheFiles() {
+    isCached = true;
   }
 
   /** Returns the names of the threads that have been blocked. */

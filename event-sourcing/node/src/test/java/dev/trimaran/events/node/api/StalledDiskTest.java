@@ -3,6 +3,7 @@ package dev.trimaran.events.node.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimaran.base.memory.MemoryAccount;
+import dev.trimaran.base.memory.MemoryOnly;
 import dev.trimaran.base.memory.Purpose;
 import dev.trimaran.events.core.filter.EventFilter;
 import dev.trimaran.events.core.index.SealedSegment;
@@ -23,7 +24,6 @@ import dev.trimaran.events.node.api.reply.PackMark;
 import dev.trimaran.events.node.api.reply.PackedMessages;
 import dev.trimaran.events.node.budget.CallMemory;
 import dev.trimaran.events.node.model.EventWriter;
-import dev.trimaran.events.node.model.MemoryOnly;
 import dev.trimaran.events.node.storage.EventIndex;
 import dev.trimaran.io.SystemClock;
 import dev.trimaran.testsupport.Await;
@@ -212,6 +212,21 @@ final class StalledDiskTest {
 
     assertThat(readsInline(coldStreams().getFirst())).isFalse();
     assertThat(readsInline("hot")).isTrue();
+  }
+
+  @Test
+  void anAttemptReadsWhatTheOperatingSystemHasCached() throws IOException {
+    Await.until(
+        "the index file",
+        () -> fixture.node().index().view().segmentAt(1) instanceof SealedSegment);
+    MemoryOnly.Work<?, IOException> read =
+        () -> fixture.node().reader().readAll(1, Direction.FORWARDS, 1, 1024).events().size();
+    assertThat(read.run()).isEqualTo(1);
+    assertThat(MemoryOnly.attempt(read)).isNull();
+
+    disk.cacheFiles();
+
+    assertThat(MemoryOnly.attempt(read)).isEqualTo(1);
   }
 
   @ParameterizedTest

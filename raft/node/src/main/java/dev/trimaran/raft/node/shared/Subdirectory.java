@@ -97,6 +97,11 @@ public final class Subdirectory implements Disk {
     }
 
     @Override
+    public boolean isCached(long position, int length) {
+      return file.isCached(position, length);
+    }
+
+    @Override
     public void write(long position, ByteBuffer data, Completion completion) {
       file.write(position, data, completion);
     }

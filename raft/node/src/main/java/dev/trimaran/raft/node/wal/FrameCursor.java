@@ -1,5 +1,6 @@
 package dev.trimaran.raft.node.wal;
 
+import dev.trimaran.base.memory.MemoryOnly;
 import dev.trimaran.base.port.DiskFile;
 import dev.trimaran.raft.core.model.Entry;
 import dev.trimaran.raft.core.model.EntryKind;
@@ -240,6 +241,9 @@ final class FrameCursor {
 
   /** Reads from the file, and converts a read error into a {@link DamagedFileException}. */
   private int read(long at, ByteBuffer into) throws IOException {
+    if (MemoryOnly.isAttempt() && !file.isCached(at, into.remaining())) {
+      MemoryOnly.beforeDiskRead();
+    }
     try {
       return file.read(at, into);
     } catch (ClosedChannelException | InterruptedIOException e) {

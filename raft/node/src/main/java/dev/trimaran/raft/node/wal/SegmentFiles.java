@@ -1,5 +1,6 @@
 package dev.trimaran.raft.node.wal;
 
+import dev.trimaran.base.memory.MemoryOnly;
 import dev.trimaran.base.port.Disk;
 import dev.trimaran.base.port.DiskFile;
 import dev.trimaran.raft.node.model.DamagedFileException;
@@ -24,7 +25,7 @@ final class SegmentFiles {
     private final long number;
     private final DiskFile file;
     private final SegmentHeader header;
-    private @Nullable OffsetIndex index;
+    private volatile @Nullable OffsetIndex index;
     private int referenceCount;
 
     /**
@@ -67,6 +68,12 @@ final class SegmentFiles {
   private final KeptLog log;
   private final IndexFile indexes;
   private final LinkedHashMap<Long, CachedSegment> open = new LinkedHashMap<>(16, 0.75f, true);
+
+  /**
+   * Held while a file is opened, so that readers of the other segments do not wait for the disk.
+   */
+  private final Object openingLock = new Object();
+
   private boolean closed;
 
   SegmentFiles(Disk disk, StorageIdentity identity, KeptLog log) {
@@ -80,18 +87,42 @@ final class SegmentFiles {
    * Returns an open segment, opening it if necessary. The caller must release it with {@link
    * #release}.
    */
-  synchronized CachedSegment acquire(long number) throws IOException {
+  CachedSegment acquire(long number) throws IOException {
+    CachedSegment segment = acquireIfOpen(number);
+    if (segment != null) {
+      return segment;
+    }
+    MemoryOnly.beforeDiskRead();
+    synchronized (openingLock) {
+      segment = acquireIfOpen(number);
+      return segment != null ? segment : add(open(number));
+    }
+  }
+
+  private synchronized @Nullable CachedSegment acquireIfOpen(long number) throws IOException {
+    checkOpen();
+    CachedSegment segment = open.get(number);
+    if (segment != null) {
+      segment.referenceCount++;
+    }
+    return segment;
+  }
+
+  private synchronized CachedSegment add(CachedSegment segment) throws IOException {
+    if (closed) {
+      segment.file.close();
+    }
+    checkOpen();
+    segment.referenceCount++;
+    open.put(segment.number, segment);
+    evictUnused();
+    return segment;
+  }
+
+  private void checkOpen() throws IOException {
     if (closed) {
       throw new IOException("the node has stopped: its log is closed");
     }
-    CachedSegment segment = open.get(number);
-    if (segment == null) {
-      segment = open(number);
-      open.put(number, segment);
-      evictUnused();
-    }
-    segment.referenceCount++;
-    return segment;
   }
 
   synchronized void release(CachedSegment segment) {
@@ -116,14 +147,18 @@ final class SegmentFiles {
    * consulting the sparse index of a full segment.
    */
   EntryBlock block(CachedSegment segment, long index) throws IOException {
-    synchronized (segment) {
-      OffsetIndex positions = segment.index;
-      if (positions == null) {
-        positions = positions(segment);
-        segment.index = positions;
+    OffsetIndex positions = segment.index;
+    if (positions == null) {
+      MemoryOnly.beforeDiskRead();
+      synchronized (segment) {
+        positions = segment.index;
+        if (positions == null) {
+          positions = positions(segment);
+          segment.index = positions;
+        }
       }
-      return positions.block(index);
     }
+    return positions.block(index);
   }
 
   synchronized boolean isClosed() {

@@ -1,5 +1,6 @@
 package dev.trimaran.events.node.api.read;
 
+import dev.trimaran.base.memory.MemoryOnly;
 import dev.trimaran.events.client.shared.AllStreamPosition;
 import dev.trimaran.events.client.streams.ReadResp;
 import dev.trimaran.events.core.filter.EventFilter;
@@ -14,7 +15,6 @@ import dev.trimaran.events.node.api.reply.PackedMessages;
 import dev.trimaran.events.node.budget.Claim;
 import dev.trimaran.events.node.model.EventReader;
 import dev.trimaran.events.node.model.EventReader.StreamPage;
-import dev.trimaran.events.node.model.MemoryOnly;
 import dev.trimaran.events.node.model.ReadMeter;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;

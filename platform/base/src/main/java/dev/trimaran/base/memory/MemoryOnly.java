@@ -1,15 +1,11 @@
-package dev.trimaran.events.node.model;
+package dev.trimaran.base.memory;
 
-import java.io.IOException;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a thread that must not wait for the disk attempt work that usually needs only memory. Only
  * the caches know whether they have a block or an entry, so they abandon the attempt before they
- * read a file. The caller then repeats the work on a thread that may wait.
+ * read from the disk. The caller then repeats the work on a thread that may wait.
  */
 public final class MemoryOnly {
 
@@ -39,17 +35,9 @@ public final class MemoryOnly {
     }
   }
 
-  /** Repeats abandoned work on a thread of {@code pool}, which may wait for the disk. */
-  public static <T> CompletableFuture<T> repeat(Work<T, IOException> work, Executor pool) {
-    return CompletableFuture.supplyAsync(
-        () -> {
-          try {
-            return work.run();
-          } catch (IOException e) {
-            throw new CompletionException(e);
-          }
-        },
-        pool);
+  /** Returns whether the current thread must not wait for the disk. */
+  public static boolean isAttempt() {
+    return ATTEMPT.isBound();
   }
 
   /**
@@ -57,7 +45,7 @@ public final class MemoryOnly {
    * and before taking a lock that another thread may hold while it reads one.
    */
   public static void beforeDiskRead() {
-    if (ATTEMPT.isBound()) {
+    if (isAttempt()) {
       throw new Abandoned();
     }
   }
