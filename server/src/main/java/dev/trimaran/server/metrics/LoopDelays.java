@@ -27,7 +27,8 @@ import java.util.function.LongSupplier;
  */
 public final class LoopDelays implements MultiCollector, AutoCloseable {
 
-  static final Duration INTERVAL = Duration.ofMillis(100);
+  /** Each probe wakes a thread, so shorter intervals raise the CPU use of an idle node. */
+  static final Duration INTERVAL = Duration.ofMillis(250);
 
   /** A delay is reported during the window in which it ends, and during the next window. */
   static final Duration WINDOW = Duration.ofMinutes(1);

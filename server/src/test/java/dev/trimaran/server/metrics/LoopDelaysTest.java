@@ -54,7 +54,7 @@ class LoopDelaysTest {
             busyLoop.add(probe);
           }
         });
-    run(Duration.ofMillis(2_100));
+    run(Duration.ofSeconds(2).plus(LoopDelays.INTERVAL));
     assertThat(scrape()).isEqualTo(Map.of("kv", 2.0, "cache", 0.0));
 
     run(Duration.ofSeconds(1));
