@@ -101,12 +101,7 @@ final class AllCommand implements Callable<Integer> {
               "--rows=read,append 1;--writers=1,64;--growth",
               "--log=50000;--seconds=2",
               "--log=5000"),
-          new Preset(
-              "cache",
-              ThroughputCommand::new,
-              "--rows=SET,GET,ZADD,SCRIPT;--pipeline=1,16;--pipelined=SET,GET;--value=64;--growth",
-              "--seconds=2",
-              "--keys=20000"),
+          new Preset("cache", ThroughputCommand::new, "--growth", "--seconds=1", "--keys=20000"),
           new Preset(
               "embedded",
               EmbeddedCommand::new,

@@ -65,8 +65,8 @@ final class LatencyCommand extends SuiteCommand {
       description =
           "Comma-separated list of the phases to measure (default: all). The system cache has"
               + " steady, snapshot, saturated, rewrite, sorted-set, restart and eviction;"
-              + " cache-cluster has snapshot, return and add; kv has steady, compaction and"
-              + " snapshot; events has steady and scavenge.")
+              + " cache-cluster has snapshot, stop, return, add and kill; kv has steady,"
+              + " compaction and snapshot; events has steady and scavenge.")
   private List<String> phaseNames = List.of();
 
   @Option(
@@ -180,7 +180,8 @@ final class LatencyCommand extends SuiteCommand {
         Locale.ROOT,
         "Default persistence, and an open loop after %s s of warm-up. The cache has %,.0f hashes and"
             + " receives 10,000 requests per second, 30 %% of them writes; its sorted set has %,.0f"
-            + " members. The key-value store has %,.0f values of 1 kB, and the event store %,.0f"
+            + " members. The cluster has half the hashes and requests."
+            + " The key-value store has %,.0f values of 1 kB, and the event store %,.0f"
             + " streams; each receives 2,000 requests per second, half of them writes. The"
             + " event store's steady phase adds 10,000 streams per second until a merge has ended."
             + " Only the saturating load is a closed loop, with 1,000 requests in flight.",

@@ -244,7 +244,9 @@ public final class Turn implements AutoCloseable {
       fail(row.name() + ": " + reading.errors() + " errors; first error: " + reading.firstError());
     }
     CpuReading cpu = Objects.requireNonNull(probe.reading, "the load did not call its probe");
-    double millions = reading.perSecond() * cpu.wall() / 1e6;
+    double requests =
+        Double.isNaN(reading.requests()) ? reading.perSecond() * cpu.wall() : reading.requests();
+    double millions = requests / 1e6;
     long resident = 0;
     for (long pid : pids()) {
       resident += Memory.resident(pid);

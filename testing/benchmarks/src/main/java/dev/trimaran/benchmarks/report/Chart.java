@@ -85,6 +85,7 @@ public final class Chart {
     List<Comparison> all =
         suite.comparisons().stream()
             .filter(each -> each.program().equals(suite.subject()))
+            .filter(each -> !each.baseline().equals(SuiteResult.EMPTY_SERVER))
             .toList();
     List<Comparison> competitors =
         all.stream().filter(each -> !each.baseline().equals(SuiteResult.RELEASED)).toList();

@@ -30,12 +30,19 @@ public record SuiteResult(
   /** The name of the program that is an earlier release of Trimaran. */
   public static final String RELEASED = "released";
 
+  public static final String VALKEY = "valkey";
+  public static final String REDIS = "redis";
+
+  /** The name of the server that only answers. It shows a limit, and is no competitor. */
+  public static final String EMPTY_SERVER = "answerer";
+
   /** The mark after a ratio that was measured before the JIT compiler had settled. */
   static final String UNSETTLED = " *";
 
   /**
    * Compares the subject with each competitor, then the earlier release with each competitor, and
-   * then the subject with the earlier release.
+   * then the subject with the earlier release. Of Valkey and Redis, each result is compared only
+   * with the better one.
    */
   public List<Comparison> comparisons() {
     String subject = subject();
@@ -57,9 +64,20 @@ public record SuiteResult(
   private void compare(String program, String baseline, List<Comparison> all) {
     for (Row row : rows) {
       for (Metric metric : row.compared()) {
-        compare(row.name(), metric, program, baseline).ifPresent(all::add);
+        if (!isOutdone(row.name(), metric, baseline)) {
+          compare(row.name(), metric, program, baseline).ifPresent(all::add);
+        }
       }
     }
+  }
+
+  private boolean isOutdone(String row, Metric metric, String program) {
+    Phase phase = spread(row, Phase.WARM, program, metric).count() > 0 ? Phase.WARM : Phase.COLD;
+    double advantage =
+        metric.advantage(
+            spread(row, phase, VALKEY, metric).median(),
+            spread(row, phase, REDIS, metric).median());
+    return program.equals(VALKEY) ? advantage < 1 : program.equals(REDIS) && advantage >= 1;
   }
 
   private Optional<Comparison> compare(String row, Metric metric, String program, String baseline) {

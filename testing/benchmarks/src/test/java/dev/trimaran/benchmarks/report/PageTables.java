@@ -2,9 +2,12 @@ package dev.trimaran.benchmarks.report;
 
 import static dev.trimaran.benchmarks.report.Phase.COLD;
 import static dev.trimaran.benchmarks.report.Phase.WARM;
+import static dev.trimaran.benchmarks.report.SuiteResult.EMPTY_SERVER;
 import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -209,12 +212,17 @@ record PageTables(Results results) {
     if (baselines.contains(SuiteResult.RELEASED)) {
       throw new AssertionError("the manual compares only products; run without --released");
     }
-    return String.join("\n", baselines.stream().map(baseline -> table(suite, baseline)).toList());
+    List<List<String>> groups =
+        baselines.containsAll(List.of(SuiteResult.VALKEY, SuiteResult.REDIS))
+            ? List.of(baselines)
+            : baselines.stream().map(List::of).toList();
+    return String.join("\n", groups.stream().map(group -> table(suite, group)).toList());
   }
 
-  private static String table(SuiteResult suite, String baseline) {
-    List<Comparison> rows = comparisons(suite, suite.subject(), baseline);
-    List<Column> columns = columns(suite, baseline, rows);
+  /** Shows the values of all baselines, and one ratio in each line. */
+  private static String table(SuiteResult suite, List<String> baselines) {
+    List<Comparison> rows = comparisons(suite, baselines);
+    List<Column> columns = columns(suite, baselines, rows);
     var out = new StringBuilder(header(columns.stream().map(Column::title).toList()));
     for (Comparison row : rows) {
       out.append(line(columns.stream().map(column -> column.cell().apply(row)).toList()));
@@ -224,7 +232,7 @@ record PageTables(Results results) {
           && !suite.name().equals(REPEATED_BASELINE)) {
         List<String> cells = new ArrayList<>(List.of(row.row() + ": p50 (floor: " + floor + ")"));
         cells.add(suite.medianText(row.row(), WARM, row.program(), Metric.P50));
-        cells.add(suite.medianText(row.row(), WARM, baseline, Metric.P50));
+        baselines.forEach(each -> cells.add(suite.medianText(row.row(), WARM, each, Metric.P50)));
         columns.stream().skip(cells.size()).forEach(_ -> cells.add(""));
         out.append(line(cells));
       }
@@ -233,7 +241,8 @@ record PageTables(Results results) {
   }
 
   /** Returns the columns that are not empty. */
-  private static List<Column> columns(SuiteResult suite, String baseline, List<Comparison> rows) {
+  private static List<Column> columns(
+      SuiteResult suite, List<String> baselines, List<Comparison> rows) {
     int pairs =
         rows.stream()
             .flatMap(row -> row.ratios().values().stream())
@@ -244,8 +253,9 @@ record PageTables(Results results) {
     columns.add(
         new Column("`" + suite.name() + "`, " + Row.count(pairs, "pair"), Comparison::label));
     columns.add(new Column("Trimaran", row -> row.metric().format(row.value())));
-    columns.add(
-        new Column(product(suite, baseline), row -> row.metric().format(row.baselineValue())));
+    for (String baseline : baselines) {
+      columns.add(new Column(product(suite, baseline), row -> value(suite, row, baseline)));
+    }
     if (suite.name().equals(REPEATED_BASELINE)) {
       columns.removeLast();
     }
@@ -257,21 +267,43 @@ record PageTables(Results results) {
     return columns;
   }
 
+  private static String value(SuiteResult suite, Comparison row, String program) {
+    boolean isMeaningless = program.equals(EMPTY_SERVER) && row.metric() == Metric.RESIDENT;
+    Phase last = Collections.max(row.ratios().keySet());
+    return isMeaningless ? "" : suite.medianText(row.row(), last, program, row.metric());
+  }
+
   private static String ratio(SuiteResult suite, Comparison row, Phase phase, int pairs) {
     Spread ratio = row.ratios().get(phase);
     return suite.ratioText(row, phase)
         + (ratio == null || ratio.count() == pairs ? "" : ", " + Row.count(ratio.count(), "pair"));
   }
 
-  private static List<Comparison> comparisons(SuiteResult suite, String program, String baseline) {
+  private static List<Comparison> comparisons(SuiteResult suite, List<String> baselines) {
+    List<String> names = suite.rows().stream().map(Row::name).toList();
     return suite.comparisons().stream()
-        .filter(each -> each.program().equals(program) && each.baseline().equals(baseline))
+        .filter(each -> each.program().equals(suite.subject()))
+        .filter(
+            each -> baselines.contains(each.baseline()) && !each.baseline().equals(EMPTY_SERVER))
+        .sorted(
+            Comparator.comparing((Comparison each) -> names.indexOf(each.row()))
+                .thenComparing(each -> position(suite, each)))
         .toList();
+  }
+
+  private static int position(SuiteResult suite, Comparison each) {
+    return suite.rows().stream()
+        .filter(row -> row.name().equals(each.row()))
+        .mapToInt(row -> row.compared().indexOf(each.metric()))
+        .sum();
   }
 
   private static String product(SuiteResult suite, String program) {
     if (program.equals("trimaran-grpc")) {
       return "Trimaran over gRPC";
+    }
+    if (program.equals(EMPTY_SERVER)) {
+      return "Empty server";
     }
     Matcher version = VERSION.matcher(suite.programs().getOrDefault(program, ""));
     return version.find()

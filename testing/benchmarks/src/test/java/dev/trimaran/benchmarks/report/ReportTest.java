@@ -63,6 +63,21 @@ class ReportTest {
   }
 
   @Test
+  void eachResultIsComparedWithTheBetterOfValkeyAndRedis() {
+    Map<String, String> programs = new LinkedHashMap<>();
+    List.of("trimaran", "valkey", "redis").forEach(name -> programs.put(name, "1.0"));
+    List<Sample> samples =
+        List.of(
+            sample("trimaran", 1, 200, 8), sample("valkey", 1, 100, 4), sample("redis", 1, 50, 2));
+    var cache =
+        new SuiteResult("cache", "", 0, programs, suite().rows(), samples, List.of(), List.of());
+
+    assertThat(cache.comparisons())
+        .map(each -> each.label() + " " + each.baseline())
+        .containsExactly("put <1> valkey", "put <1>: p99 redis");
+  }
+
+  @Test
   void theEarlierReleaseIsComparedWithTheCompetitorAndWithTheSubject() {
     assertThat(suite().comparisons())
         .filteredOn(each -> each.metric() == Metric.PER_SECOND)

@@ -68,8 +68,8 @@ public final class ClusterCommand extends CacheSuiteCommand {
       split = ",",
       description =
           "Comma-separated list of the pipeline depths to measure. The depth is the number of"
-              + " requests that a client sends before it waits for replies (default: 1,16).")
-  private List<Integer> pipelines = List.of(1, 16);
+              + " requests that a client sends before it waits for replies (default: 1,16,128).")
+  private List<Integer> pipelines = List.of(1, 16, 128);
 
   @Option(
       names = "--value",
@@ -95,6 +95,11 @@ public final class ClusterCommand extends CacheSuiteCommand {
   }
 
   @Override
+  protected CacheProgram configure(CacheProgram program) {
+    return program.withDefaultPersistence();
+  }
+
+  @Override
   protected List<Row> rows() {
     requireRange("--nodes", List.of(nodes), 3, 99);
     requireRange("--copies", factors, 1, 2);
@@ -117,7 +122,7 @@ public final class ClusterCommand extends CacheSuiteCommand {
   @Override
   protected String method() {
     return nodes
-        + " primaries without persistence, "
+        + " primaries with their default persistence, "
         + Row.count(clients, "cluster-aware connection")
         + ". At replication factor (RF) 2, Trimaran uses QUORUM writes, and the competitor's clients"
         + " send WAIT 1 after each pipeline of writes. Latency is per pipeline.";

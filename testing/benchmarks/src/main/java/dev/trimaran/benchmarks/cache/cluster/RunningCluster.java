@@ -105,6 +105,10 @@ public final class RunningCluster {
     layout.server(node).awaitExit(MOVE_TIMEOUT);
   }
 
+  public void kill(int node) {
+    layout.server(node).kill();
+  }
+
   /** Starts a stopped or a new Trimaran node, and waits until it serves its share of the shards. */
   public void join(int node) throws InterruptedException {
     layout.server(node).start(command(node, layout.dataDirectory(node)));
@@ -151,7 +155,8 @@ public final class RunningCluster {
     return new RespClient(address(node));
   }
 
-  private InetSocketAddress address(int node) {
+  /** Returns the cluster port of a node. */
+  public InetSocketAddress address(int node) {
     return new InetSocketAddress(getLoopbackAddress(), layout.port(node, Port.CACHE_CLUSTER));
   }
 

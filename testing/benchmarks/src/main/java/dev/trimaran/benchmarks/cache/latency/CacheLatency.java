@@ -8,8 +8,10 @@ import static dev.trimaran.benchmarks.latency.LatencyPhase.CACHE_SNAPSHOT;
 import static dev.trimaran.benchmarks.latency.LatencyPhase.CACHE_SORTED_SET;
 import static dev.trimaran.benchmarks.latency.LatencyPhase.CACHE_STEADY;
 import static dev.trimaran.benchmarks.latency.LatencyPhase.CLUSTER_ADD;
+import static dev.trimaran.benchmarks.latency.LatencyPhase.CLUSTER_KILL;
 import static dev.trimaran.benchmarks.latency.LatencyPhase.CLUSTER_RETURN;
 import static dev.trimaran.benchmarks.latency.LatencyPhase.CLUSTER_SNAPSHOT;
+import static dev.trimaran.benchmarks.latency.LatencyPhase.CLUSTER_STOP;
 
 import dev.trimaran.benchmarks.cache.cluster.RunningCluster;
 import dev.trimaran.benchmarks.cache.latency.Request.Kind;
@@ -38,13 +40,18 @@ public final class CacheLatency {
   public static final int HASHES = 3_000_000;
   public static final int MEMBERS = 2_000_000;
 
+  /** A cluster shares the processors of one node, so it gets half of the data and of the load. */
+  private static final int CLUSTER_DIVISOR = 2;
+
+  private static final int REQUESTS_PER_SECOND = 10_000;
   private static final int NODES = 3;
 
   private final LatencyRun run;
   private final CacheProgram program;
   private final ServerGroup group;
   private final CacheNodes nodes;
-  private final int hashes;
+  private int hashes;
+  private int perSecond = REQUESTS_PER_SECOND;
   private final SplittableRandom random = new SplittableRandom(1);
   private InetSocketAddress[] primaries = new InetSocketAddress[Slots.COUNT];
   private int nextNewHash;
@@ -96,20 +103,47 @@ public final class CacheLatency {
   }
 
   public void measureCluster() throws IOException, InterruptedException {
+    hashes /= CLUSTER_DIVISOR;
+    perSecond /= CLUSTER_DIVISOR;
     RunningCluster cluster = RunningCluster.start(program, group, NODES, 2);
     connect(cluster);
     fill(Kind.WRITE, hashes);
     Load load = openLoop(this::readOrWrite);
     run.warmUp(load);
     measure(CLUSTER_SNAPSHOT, load, nodes::snapshot, cluster.addresses().size());
-    if (run.includes(CLUSTER_RETURN)) {
-      nodes.awaitIdle();
-      cluster.stop(NODES);
-      connect(cluster);
+    if (run.includes(CLUSTER_STOP) || run.includes(CLUSTER_RETURN)) {
+      remove(CLUSTER_STOP, cluster, NODES, load, () -> cluster.stop(NODES));
       load.during(run::waitSteadily); // The node misses these writes.
-      measure(CLUSTER_RETURN, load, () -> join(cluster, NODES), 0);
+      perform(CLUSTER_RETURN, load, () -> join(cluster, NODES));
     }
     measure(CLUSTER_ADD, load, () -> join(cluster, NODES + 1), 0);
+    if (run.includes(CLUSTER_KILL)) {
+      Work kill =
+          () -> {
+            cluster.kill(2);
+            run.waitSteadily();
+          };
+      remove(CLUSTER_KILL, cluster, 2, load, kill);
+    }
+  }
+
+  private void remove(LatencyPhase phase, RunningCluster cluster, int node, Load load, Work removal)
+      throws IOException, InterruptedException {
+    nodes.postponeAutomaticSnapshots();
+    nodes.use(
+        cluster.addresses().stream().filter(at -> !at.equals(cluster.address(node))).toList());
+    perform(phase, load, removal);
+    connect(cluster);
+  }
+
+  /** Runs the work even if its phase is not selected. */
+  private void perform(LatencyPhase phase, Load load, Work work)
+      throws IOException, InterruptedException {
+    if (run.includes(phase)) {
+      measure(phase, load, work, 0);
+    } else {
+      work.run();
+    }
   }
 
   private void connect(RunningCluster cluster) throws IOException {
@@ -190,7 +224,7 @@ public final class CacheLatency {
   }
 
   private Load openLoop(LongFunction<Request> requests) {
-    return work -> client(requests).runOpenLoop(work);
+    return work -> client(requests).runOpenLoop(perSecond, work);
   }
 
   private Request readOrWrite(long dueNanos) {

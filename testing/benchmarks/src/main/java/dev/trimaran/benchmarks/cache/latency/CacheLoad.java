@@ -18,9 +18,11 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
@@ -31,15 +33,15 @@ import org.HdrHistogram.Histogram;
 /**
  * One run of a client that behaves like Lettuce or ioredis. It has one connection to each node,
  * sends a request to the primary of its slot without waiting for earlier replies, follows {@code
- * MOVED}, and repeats a request that a cluster asks it to try again. The latency includes all
- * attempts. While the client runs, only the generator's event loop accesses its state.
+ * MOVED}, and repeats a request that a cluster asks it to try again. If a connection fails, it asks
+ * another node. The latency includes all attempts. While the client runs, only the generator's
+ * event loop accesses its state.
  */
 final class CacheLoad {
 
   /** The requests of each millisecond are due together, so that the generator wakes up rarely. */
   private static final long TICK_NANOS = 1_000_000;
 
-  private static final int REQUESTS_PER_TICK = 10;
   private static final int PIPELINE = 1_000;
   private static final long RETRY_DELAY_MS = 10;
   private static final long RETRY_TIMEOUT_NANOS = 10_000_000_000L;
@@ -54,7 +56,10 @@ final class CacheLoad {
   private final Histogram micros = new Histogram(LatencyRun.TIMEOUT.toNanos() / 1_000, 3);
   private final CountDownLatch drained = new CountDownLatch(1);
   private final AtomicLong completed = new AtomicLong();
-  private boolean isOpenLoop;
+
+  /** The rate of an open loop, or 0 for a closed loop. */
+  private int requestsPerTick;
+
   private long nextDueNanos;
   private long unsent = Long.MAX_VALUE;
   private int inFlight;
@@ -74,9 +79,9 @@ final class CacheLoad {
     this.requests = requests;
   }
 
-  /** Sends 10,000 requests a second on a fixed schedule until the work has ended. */
-  LoadResult runOpenLoop(Work work) throws IOException, InterruptedException {
-    isOpenLoop = true;
+  /** Sends requests on a fixed schedule until the work has ended. */
+  LoadResult runOpenLoop(int perSecond, Work work) throws IOException, InterruptedException {
+    requestsPerTick = perSecond / 1_000;
     return run(work);
   }
 
@@ -130,9 +135,9 @@ final class CacheLoad {
 
   private void sendMore() {
     long now = System.nanoTime();
-    if (isOpenLoop) {
+    if (requestsPerTick > 0) {
       for (; nextDueNanos - now <= 0; nextDueNanos += TICK_NANOS) {
-        send(REQUESTS_PER_TICK, nextDueNanos);
+        send(requestsPerTick, nextDueNanos);
       }
     } else {
       send(PIPELINE - inFlight, now);
@@ -263,7 +268,13 @@ final class CacheLoad {
     @Override
     public void channelUnregistered(ChannelHandlerContext ctx) {
       connections.remove(address);
-      awaited.forEach(request -> rejected(request, "the connection to " + address + " failed"));
+      Optional<InetSocketAddress> other =
+          Arrays.stream(primaries).filter(each -> !address.equals(each)).findFirst();
+      if (other.isPresent() && !awaited.isEmpty()) {
+        Arrays.setAll(primaries, i -> address.equals(primaries[i]) ? other.get() : primaries[i]);
+      }
+      String error = (other.isPresent() ? "TRYAGAIN " : "") + "no connection to " + address;
+      awaited.forEach(request -> rejected(request, error));
     }
   }
 }

@@ -4,6 +4,7 @@ import dev.trimaran.benchmarks.harness.Contender;
 import dev.trimaran.benchmarks.harness.SuiteCommand;
 import dev.trimaran.benchmarks.harness.Turn;
 import dev.trimaran.benchmarks.process.Executables;
+import dev.trimaran.benchmarks.report.SuiteResult;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
@@ -12,10 +13,10 @@ import picocli.CommandLine.Option;
 /** The programs and options that the cache suites share. */
 public abstract class CacheSuiteCommand extends SuiteCommand {
 
-  protected static final String VALKEY = "valkey";
-  protected static final String REDIS = "redis";
+  protected static final String VALKEY = SuiteResult.VALKEY;
+  protected static final String REDIS = SuiteResult.REDIS;
   protected static final String MEMCACHED = "memcached";
-  protected static final String ANSWERER = "answerer";
+  protected static final String ANSWERER = SuiteResult.EMPTY_SERVER;
 
   /** A value must have room for its key's number. */
   protected static final int MIN_VALUE_BYTES = 12;
@@ -53,6 +54,11 @@ public abstract class CacheSuiteCommand extends SuiteCommand {
   protected abstract void measure(CacheProgram program, Turn turn)
       throws IOException, InterruptedException;
 
+  /** Returns the program as this suite runs it. By default, its persistence stays off. */
+  protected CacheProgram configure(CacheProgram program) {
+    return program;
+  }
+
   protected final String loadGenerator() {
     if (!loadGenerator.isEmpty()) {
       return loadGenerator;
@@ -80,7 +86,7 @@ public abstract class CacheSuiteCommand extends SuiteCommand {
 
   @Override
   protected Contender contender(String name) throws IOException {
-    CacheProgram program =
+    CacheProgram plain =
         switch (name) {
           case VALKEY -> CacheProgram.valkey(valkey);
           case REDIS ->
@@ -91,6 +97,7 @@ public abstract class CacheSuiteCommand extends SuiteCommand {
           case ANSWERER -> CacheProgram.answerer();
           default -> CacheProgram.trimaran(launcher(name));
         };
+    CacheProgram program = configure(plain);
     boolean hasJit = !program.isRedis() && !name.equals(MEMCACHED);
     return new Contender(program.describe(), hasJit, turn -> measure(program, turn));
   }

@@ -14,21 +14,52 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 
 /**
- * A stub server that replies {@code +PONG} to every request. It does no real work, so its
- * throughput is the highest that the load generator can measure on this machine. The server has one
- * thread, which busy-polls while a client is connected.
+ * A stub server with one thread that replies {@code +PONG} to every request. It does no real work,
+ * so it shows the highest throughput that the load generator can measure on this machine, and the
+ * CPU time that the sockets alone need.
  */
 public final class PongServer {
 
-  private static final int READ_BYTES = 1 << 16;
-
-  /**
-   * The byte that starts every request in the Redis protocol. Benchmark keys and values never
-   * contain this byte, so the number of occurrences is the number of requests.
-   */
-  private static final byte REQUEST_START_BYTE = '*';
-
+  private static final int READ_BYTES = 1 << 17;
+  private static final int BACKLOG = 511;
   private static final byte[] REPLY = "+PONG\r\n".getBytes(US_ASCII);
+
+  /** Counts the requests of one connection, and skips their arguments without reading them. */
+  private static final class Requests {
+    private int kind;
+    private int number;
+    private int arguments;
+    private int skipped;
+
+    /** Returns how many requests end in these bytes. */
+    int count(ByteBuffer in) {
+      int count = 0;
+      while (in.hasRemaining()) {
+        if (skipped > 0) {
+          int step = Math.min(skipped, in.remaining());
+          in.position(in.position() + step);
+          skipped -= step;
+          count += skipped == 0 && --arguments == 0 ? 1 : 0;
+          continue;
+        }
+        byte next = in.get();
+        if (kind == 0) {
+          kind = next;
+          number = 0;
+        } else if (next == '\n') {
+          switch (kind) {
+            case '*' -> arguments = number;
+            case '$' -> skipped = number + 2;
+            default -> count++; // An inline command.
+          }
+          kind = 0;
+        } else if (next != '\r') {
+          number = 10 * number + next - '0';
+        }
+      }
+      return count;
+    }
+  }
 
   private final ByteBuffer in = ByteBuffer.allocateDirect(READ_BYTES);
   private final ByteBuffer out = ByteBuffer.allocateDirect(READ_BYTES * REPLY.length);
@@ -38,7 +69,7 @@ public final class PongServer {
   private PongServer(int port) throws IOException {
     this.selector = Selector.open();
     this.listener = ServerSocketChannel.open();
-    listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+    listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), BACKLOG);
     listener.configureBlocking(false);
     listener.register(selector, SelectionKey.OP_ACCEPT);
   }
@@ -50,11 +81,7 @@ public final class PongServer {
 
   private void serve() throws IOException {
     while (true) {
-      if (selector.keys().size() > 1) {
-        selector.selectNow(this::handleReadyKey);
-      } else {
-        selector.select(this::handleReadyKey);
-      }
+      selector.select(this::handleReadyKey);
     }
   }
 
@@ -62,7 +89,7 @@ public final class PongServer {
     try {
       if (key.isAcceptable()) {
         accept();
-      } else if (!answer((SocketChannel) key.channel())) {
+      } else if (!answer((SocketChannel) key.channel(), (Requests) key.attachment())) {
         key.channel().close();
       }
     } catch (IOException e) {
@@ -74,11 +101,11 @@ public final class PongServer {
     SocketChannel client = listener.accept();
     client.configureBlocking(false);
     client.setOption(StandardSocketOptions.TCP_NODELAY, true);
-    client.register(selector, SelectionKey.OP_READ);
+    client.register(selector, SelectionKey.OP_READ, new Requests());
   }
 
   /** Replies to the available requests. Returns false if the client has disconnected. */
-  private boolean answer(SocketChannel client) {
+  private boolean answer(SocketChannel client, Requests requests) {
     in.clear();
     out.clear();
     try {
@@ -86,8 +113,7 @@ public final class PongServer {
         return false;
       }
       in.flip();
-      boolean line = in.hasRemaining() && in.get(0) == 'P';
-      for (int requests = line ? 1 : count(in); requests > 0; requests--) {
+      for (int count = requests.count(in); count > 0; count--) {
         out.put(REPLY);
       }
       out.flip();
@@ -98,13 +124,5 @@ public final class PongServer {
     } catch (IOException e) {
       return false;
     }
-  }
-
-  private static int count(ByteBuffer requests) {
-    int count = 0;
-    while (requests.hasRemaining()) {
-      count += requests.get() == REQUEST_START_BYTE ? 1 : 0;
-    }
-    return count;
   }
 }

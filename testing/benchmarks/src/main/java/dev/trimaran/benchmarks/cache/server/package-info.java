@@ -1,4 +1,4 @@
-/** Starts the caches under comparison as standalone servers on loopback, without persistence. */
+/** Starts the caches under comparison as standalone servers on loopback. */
 @NullMarked
 package dev.trimaran.benchmarks.cache.server;
 

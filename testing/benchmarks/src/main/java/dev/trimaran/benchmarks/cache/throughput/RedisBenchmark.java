@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -27,6 +26,11 @@ final class RedisBenchmark {
 
   /** A measurement ends once it has filled this share of its duration. */
   private static final double MIN_SHARE = 0.8;
+
+  private static final int MAX_SMALL_VALUE_BYTES = 16 << 10;
+
+  /** The number of keys with larger values, so that they fit into a small machine. */
+  static final int LARGE_VALUES = 1_000;
 
   private final String binary;
   private final int port;
@@ -96,9 +100,18 @@ final class RedisBenchmark {
    * Returns at least enough requests for a run that redis-benchmark's millisecond clock can time.
    */
   private long requests(Shape shape, double seconds) {
-    long minimum = Math.max(2_000, 10L * clients * shape.pipeline());
+    long minimum = Math.max(2_000, 10L * clients(shape) * shape.pipeline());
     return Math.max(
         minimum, (long) (seconds * estimates.getOrDefault(shape, FIRST_GUESS_PER_SECOND)));
+  }
+
+  private int clients(Shape shape) {
+    return shape.connections() == Shape.Connections.MANY ? Shape.MANY_CONNECTIONS : clients;
+  }
+
+  /** Returns how many of the keys a shape uses. */
+  static int keys(Shape shape, int keys) {
+    return shape.valueBytes() <= MAX_SMALL_VALUE_BYTES ? keys : Math.min(keys, LARGE_VALUES);
   }
 
   /** The timeout is needed because redis-benchmark retries forever if the server has exited. */
@@ -138,19 +151,22 @@ final class RedisBenchmark {
   /** Returns the arguments except for the request count, and loads the script if one is needed. */
   private List<String> commandLine(Shape shape) throws IOException {
     List<String> line = new ArrayList<>(List.of("-h", "127.0.0.1", "-p", "" + port, "--csv"));
-    line.addAll(List.of("-c", "" + clients, "-P", "" + shape.pipeline(), "-r", "" + keys));
+    line.addAll(List.of("-c", "" + clients(shape), "-P", "" + shape.pipeline()));
+    line.addAll(List.of("-r", "" + keys(shape, keys)));
     if (shape.valueBytes() > 0) {
       line.addAll(List.of("-d", "" + shape.valueBytes()));
     }
-    if (shape.row() == ThroughputRow.SCRIPT) {
+    if (shape.connections() == Shape.Connections.ONE_PER_REQUEST) {
+      line.addAll(List.of("-k", "0"));
+    }
+    String digest = "";
+    if (!shape.row().script().isEmpty()) {
       try (var client =
           new RespClient(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))) {
-        String digest = client.call("SCRIPT", "LOAD", ThroughputRow.LIMITER);
-        line.addAll(List.of("evalsha", digest, "1", "limit:__rand_int__", "100", "10"));
+        digest = client.call("SCRIPT", "LOAD", shape.row().script());
       }
-    } else {
-      line.addAll(List.of("-t", shape.row().name().toLowerCase(Locale.ROOT)));
     }
+    line.addAll(shape.row().arguments(digest));
     return line;
   }
 }

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,9 +32,11 @@ import picocli.CommandLine.Option;
     name = "throughput",
     mixinStandardHelpOptions = true,
     description = {
-      "Compares the request throughput of the cache with Valkey or Redis.",
-      "The load comes from redis-benchmark. Programs: trimaran, released, valkey, redis, answerer (a"
-          + " stub server that shows the maximum speed of the load generator)."
+      "Compares the throughput and the CPU time of the cache with Valkey or Redis.",
+      "The load comes from redis-benchmark. Without --rows, --pipeline, --pipelined and --value, it"
+          + " is a standard selection, which includes large values and many or short connections."
+          + " Programs: trimaran, released, valkey, redis, answerer (an empty server, which shows"
+          + " the limit)."
     },
     footer = {"", "Example:", "  trimaran bench cache throughput --rows SET,GET --pipeline 16"})
 public final class ThroughputCommand extends CacheSuiteCommand {
@@ -55,8 +58,8 @@ public final class ThroughputCommand extends CacheSuiteCommand {
       paramLabel = "WORKLOAD",
       split = ",",
       description =
-          "Comma-separated list of the workloads to measure: SET, GET, INCR, LPUSH, HSET, ZADD,"
-              + " MSET or SCRIPT (default: all; with --quick: SET,GET).")
+          "Comma-separated list of the workloads to measure: SET, GET, INCR, LPUSH, HSET, HASHES,"
+              + " ZADD, XADD, MSET, SCRIPT or CJSON (default: all; with --quick: SET,GET).")
   private List<ThroughputRow> workloads = List.of();
 
   @Option(
@@ -108,6 +111,11 @@ public final class ThroughputCommand extends CacheSuiteCommand {
   private String generatorVersion = "";
 
   private List<Shape> shapes() {
+    if (!isQuick()
+        && Stream.of("--rows", "--pipeline", "--pipelined", "--value")
+            .noneMatch(this::isSpecified)) {
+      return Shape.STANDARD;
+    }
     return Shape.all(
             chosen(
                 workloads,
@@ -123,6 +131,7 @@ public final class ThroughputCommand extends CacheSuiteCommand {
   private static List<Shape> oneClientShapes(List<Shape> shapes) {
     return shapes.stream()
         .filter(shape -> shape.row() == ThroughputRow.SET && shape.pipeline() == 1)
+        .limit(1)
         .toList();
   }
 
@@ -137,6 +146,11 @@ public final class ThroughputCommand extends CacheSuiteCommand {
   @Override
   public List<String> programs() {
     return List.of(TRIMARAN, RELEASED, VALKEY, REDIS, ANSWERER);
+  }
+
+  @Override
+  protected CacheProgram configure(CacheProgram program) {
+    return program.withDefaultPersistence();
   }
 
   @Override
@@ -173,10 +187,12 @@ public final class ThroughputCommand extends CacheSuiteCommand {
   protected String method() {
     return String.format(
         Locale.ROOT,
-        "One server without persistence; %s with %s and %s. Small keys have %d-byte values.",
+        "One server with its default persistence; %s with %s and %s, or at most %s for values above"
+            + " 16 KiB. Small keys have %d-byte values.",
         generatorVersion,
         Row.count(clients, "connection"),
         Row.count(keys, "key"),
+        Row.count(RedisBenchmark.LARGE_VALUES, "key"),
         SMALL_VALUE_BYTES);
   }
 
@@ -188,12 +204,12 @@ public final class ThroughputCommand extends CacheSuiteCommand {
     Thread.sleep(REST);
     turn.record(
         memoryRow("new server"), Phase.COLD, Map.of(Metric.RESIDENT, server.residentBytes()));
-    boolean hasScripts = !program.version().matches("(?i)trimaran 0\\.1\\..*");
-    List<Shape> shapes =
-        shapes().stream()
-            .filter(shape -> hasScripts || shape.row() != ThroughputRow.SCRIPT)
-            .toList();
-    turn.measure(shapes, shape -> shape.reportRow(""), load(server, clients, keys));
+    List<Shape> shapes = shapes();
+    turn.measure(
+        shapes.subList(0, Math.min(2, shapes.size())),
+        shapes,
+        shape -> shape.reportRow(""),
+        load(server, clients, keys));
     turn.measureWarm(
         oneClientShapes(shapes), ThroughputCommand::oneClientRow, load(server, 1, keys));
     fill(server, keys, SMALL_VALUE_BYTES);
@@ -211,7 +227,8 @@ public final class ThroughputCommand extends CacheSuiteCommand {
     var generator =
         new RedisBenchmark(loadGenerator(), server.address().getPort(), connections, keyCount);
     return (shape, warmUp, window, probe) -> {
-      fill(server, keyCount, shape.row() == ThroughputRow.GET ? shape.valueBytes() : 0);
+      int used = RedisBenchmark.keys(shape, keyCount);
+      fill(server, used, shape.row() == ThroughputRow.GET ? shape.valueBytes() : 0);
       return generator.run(shape, warmUp, window, probe);
     };
   }

@@ -85,10 +85,12 @@ class CacheLoadTest {
             });
 
     LoadResult result =
-        client.runOpenLoop(() -> {
-          Await.until("more than a pipeline is waiting", () -> dueTimes.size() > 1_100);
-          resumed.complete(HASH);
-        });
+        client.runOpenLoop(
+            10_000,
+            () -> {
+              Await.until("more than a pipeline is waiting", () -> dueTimes.size() > 1_100);
+              resumed.complete(HASH);
+            });
 
     assertThat(result.good()).isEqualTo(dueTimes.size());
     List<Long> due = List.copyOf(dueTimes);

@@ -47,7 +47,7 @@ class CacheProgramTest {
     try (var group = ServerGroup.temporary("test");
         var client = new RespClient(RunningCache.start(CacheProgram.answerer(), group).address())) {
       client.send("SET", "key", "value");
-      client.send("LPUSH", "list", "value");
+      client.send("XADD", "stream", "*", "field", "*\r\n".repeat(100_000));
       assertThat(client.reply()).containsExactly("PONG");
       assertThat(client.reply()).containsExactly("PONG");
     }
