@@ -57,9 +57,9 @@ public final class HandlerGroup implements AutoCloseable {
       Checks.argument(!closed, "cannot start " + streams.label() + ": the event store is closed");
       Checks.argument(
           running.putIfAbsent(streams, worker) == null,
-          "a %s named %s is already running on this EventStore, and only one of the two"
-              + " would be called: choose another name"
-                  .formatted(streams.kind().word, streams.name()));
+          ("a %s named %s is already running on this EventStore, and only one of the two"
+                  + " would be called: choose another name")
+              .formatted(streams.kind().word, streams.name()));
       start.run();
     } catch (RuntimeException e) {
       worker.runner().close(false);

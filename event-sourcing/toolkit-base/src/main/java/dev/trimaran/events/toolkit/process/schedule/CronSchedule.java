@@ -58,9 +58,9 @@ public final class CronSchedule implements Schedule {
       Checks.argument(match(LocalDate.EPOCH.atStartOfDay()).isPresent(), "it matches no date");
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
-          "the cron expression \"%s\" is invalid: %s. Its fields are [second] minute hour"
-              + " day month weekday, as in \"30 2 * * MON-FRI\""
-                  .formatted(expression, e.getMessage()),
+          ("the cron expression \"%s\" is invalid: %s. Its fields are [second] minute hour"
+                  + " day month weekday, as in \"30 2 * * MON-FRI\"")
+              .formatted(expression, e.getMessage()),
           e);
     }
   }

@@ -141,9 +141,9 @@ public record JobState(
                 .next(period.minusNanos(1))
                 .filter(period::equals)
                 .isPresent(),
-        "%s is neither the period of an unfinished run nor a planned time of '%s' that has"
-            + " yet to run; the next is %s"
-                .formatted(period, schedule, nextRun().map(Instant::toString).orElse("none")));
+        ("%s is neither the period of an unfinished run nor a planned time of '%s' that has"
+                + " yet to run; the next is %s")
+            .formatted(period, schedule, nextRun().map(Instant::toString).orElse("none")));
     return skipped.contains(period)
         ? this
         : with(Stream.concat(skipped.stream(), Stream.of(period)).toList(), run);
