@@ -218,8 +218,8 @@ public final class Connection extends ChannelInboundHandlerAdapter {
       boolean hadPostponed = received.postponed() != null;
       run();
       if (hadPostponed && received.postponed() == null) {
-        scheduleResume(); // The other clients' scripts run first, and all replies are sent
-        // together.
+        // The other clients' scripts run first, so that all replies are sent together.
+        scheduleResume();
       } else {
         sendBurst();
       }
