@@ -190,7 +190,7 @@ public final class EventConnection {
     if (TransportErrors.isOtherProtocol(failure.cause()) && !isTrimaranExtension(text)) {
       return Service.EVENTS.wrongProtocolError(String.join(", ", addresses));
     }
-    return switch (status.getCode()) {
+    return switch (failure.code()) {
       case UNAVAILABLE -> unreachable(failure, addresses);
       case DEADLINE_EXCEEDED, ABORTED, CANCELLED -> indefinite(text);
       case PERMISSION_DENIED, UNAUTHENTICATED ->

@@ -4,6 +4,7 @@ import dev.trimaran.base.codec.Address;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.nio.channels.ClosedChannelException;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -26,8 +27,15 @@ public record CallFailure(StatusRuntimeException cause, boolean wasSent) {
     return trailer(failure, "exception");
   }
 
+  /**
+   * Returns the status code, which is {@code UNAVAILABLE} for every failed connection. gRPC itself
+   * reports {@code UNKNOWN} if the connection closes just as it writes a frame.
+   */
   public Status.Code code() {
-    return cause.getStatus().getCode();
+    Status status = cause.getStatus();
+    return status.getCause() instanceof ClosedChannelException
+        ? Status.Code.UNAVAILABLE
+        : status.getCode();
   }
 
   /** Returns whether a node sent the error. Every gRPC response has a content type. */

@@ -12,6 +12,7 @@ import io.grpc.InsecureChannelCredentials;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -79,6 +80,16 @@ class FailoverClientTest {
 
   private static Metadata.Key<String> key(String name) {
     return Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER);
+  }
+
+  @Test
+  void aConnectionThatClosesDuringAWriteIsLost() {
+    StatusRuntimeException closed =
+        Status.UNKNOWN.withCause(new ClosedChannelException()).asRuntimeException();
+    assertThat(new CallFailure(closed, true).isConnectionLost()).isTrue();
+    assertThat(new CallFailure(response(Status.UNKNOWN), true).isConnectionLost()).isFalse();
+    failures.put(FIRST, closed);
+    assertThat(call(ONE_ROUND)).isEqualTo(new Succeeded<>(SECOND, false));
   }
 
   @Test
