@@ -71,6 +71,9 @@ class DashboardTest {
 
       assertThat(ask("GET /", "")).contains("<title>Trimaran", "default-src 'none'");
       assertThat(ask("GET /../Page.class", "")).contains(" 404 ");
+      for (String address : List.of("/manual/missing.md", "/raft")) {
+        assertThat(ask("GET " + address, "")).contains(" 404 ", "text/html", "href=\"/manual/\"");
+      }
       assertThat(ask("POST /api/data/key", "{")).contains(" 400 ");
       assertThat(ask("POST /api/data/key", "x".repeat((1 << 20) + 1))).contains(" 413 ");
       assertThat(ask("POST /api/links", "{}")).as("no faults without --chaos").contains(" 404 ");

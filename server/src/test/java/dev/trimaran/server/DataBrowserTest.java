@@ -1,7 +1,5 @@
 package dev.trimaran.server;
 
-import static dev.trimaran.server.InProcessCluster.launch;
-import static dev.trimaran.server.InProcessCluster.single;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,8 +15,6 @@ import dev.trimaran.raft.client.KvClient;
 import dev.trimaran.raft.client.etcd.LeaseGrantRequest;
 import dev.trimaran.raft.client.etcd.PutRequest;
 import java.io.IOException;
-import java.net.Socket;
-import java.net.URLEncoder;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -26,14 +22,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.args.ClientType;
@@ -42,9 +34,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The routes of the dashboard's data browser, on one node that runs all three systems. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
-class DataBrowserTest {
+class DataBrowserTest extends DataBrowserNode {
 
   private static final List<String> ROUTES =
       List.of(
@@ -58,74 +49,6 @@ class DataBrowserTest {
           "GET data/streams",
           "GET data/stream",
           "POST data/stream/delete");
-
-  private record Response(int status, JsonNode body) {}
-
-  private final int port = FreePorts.pick();
-  private RunningRoles node;
-
-  @BeforeAll
-  void start(@TempDir Path directory) throws IOException {
-    node = start(directory, port, Map.of(), "--roles=kv,cache,events");
-    node.ready().join();
-  }
-
-  @AfterAll
-  void stop() {
-    node.close();
-  }
-
-  private static RunningRoles start(
-      Path directory, int port, Map<String, String> environment, String... more)
-      throws IOException {
-    List<String> words =
-        new ArrayList<>(List.of("--heartbeat-interval-ms=20", "--election-timeout-ms=100"));
-    words.add("--dashboard-listen=127.0.0.1:" + port);
-    words.addAll(List.of(more));
-    return launch(single(directory, environment, words));
-  }
-
-  private static Response http(int port, String request, String body, String header)
-      throws IOException {
-    String text =
-        "%s HTTP/1.0\r\nHost: localhost\r\n%sContent-Length: %s\r\n\r\n%s"
-            .formatted(request, header, body.getBytes(UTF_8).length, body);
-    try (var socket = new Socket("127.0.0.1", port)) {
-      socket.setSoTimeout(60_000);
-      socket.getOutputStream().write(text.getBytes(UTF_8));
-      String[] parts =
-          new String(socket.getInputStream().readAllBytes(), UTF_8).split("\r\n\r\n", 2);
-      return new Response(
-          Integer.parseInt(parts[0].split(" ", 3)[1]), JsonMapper.shared().readTree(parts[1]));
-    }
-  }
-
-  /** Calls a route such as {@code GET data/keys} with alternating field names and values. */
-  private Response call(String route, String... fields) throws IOException {
-    Map<String, String> body = new HashMap<>();
-    var query = new StringJoiner("&", "?", "");
-    for (int i = 0; i < fields.length; i += 2) {
-      body.put(fields[i], fields[i + 1]);
-      query.add(fields[i] + "=" + URLEncoder.encode(fields[i + 1], UTF_8));
-    }
-    String request = route.replace(" ", " /api/");
-    return route.startsWith("GET")
-        ? http(port, request + query, "", "")
-        : http(port, request, JsonMapper.shared().writeValueAsString(body), "");
-  }
-
-  private JsonNode ok(String route, String... fields) throws IOException {
-    Response response = call(route, fields);
-    assertThat(response.status()).as("%s", response.body()).isEqualTo(200);
-    return response.body();
-  }
-
-  private void assertRejected(int status, String message, String route, String... fields)
-      throws IOException {
-    Response response = call(route, fields);
-    assertThat(response.body().path("error").asString("")).contains(message);
-    assertThat(response.status()).isEqualTo(status);
-  }
 
   /** Follows the cursors to the end, and returns the given field of each page's items. */
   private List<List<String>> pages(String pointer, String route, String... fields)
@@ -156,9 +79,14 @@ class DataBrowserTest {
         .containsExactly("1", "2", "0", "");
     assertThat(flat(pages("/lock/holder", "GET data/keys", "prefix", "lock/ab-1")))
         .containsExactly("lock/ab-7");
-    ok("POST data/key/delete", "key", "lock/ab-7");
+    deleteKey("lock/ab-7");
     assertThat(ok("GET data/key", "key", "lock/ab").path("lock"))
         .hasToString("{\"position\":0,\"waiting\":1,\"holder\":\"lock/ab\"}");
+  }
+
+  private void deleteKey(String key) throws IOException {
+    String seen = ok("GET data/key", "key", key).at("/shown/revision").asString();
+    ok("POST data/key/delete", "key", key, "seen", seen);
   }
 
   private static List<String> flat(List<List<String>> pages) {
@@ -183,14 +111,6 @@ class DataBrowserTest {
               .toList();
       etcd("txn", Map.of("success", puts));
     }
-  }
-
-  private Jedis redis(int database) {
-    var redis =
-        new Jedis(
-            "127.0.0.1", requireNonNull(node.cache()).addresses().getFirst().getPort(), 30_000);
-    redis.select(database);
-    return redis;
   }
 
   @Test
@@ -229,7 +149,7 @@ class DataBrowserTest {
         .containsExactlyInAnyOrderElementsOf(keys);
     assertThat(ok("GET data/key", "key", "\\xff\\x00").at("/shown/value/hex").asString())
         .isEqualTo("00ff");
-    ok("POST data/key/delete", "key", "\\xff");
+    deleteKey("\\xff");
     assertThat(flat(pages("/key", "GET data/keys", "prefix", "\\xff"))).hasSize(4);
     assertRejected(404, "does not exist", "POST data/key/delete", "key", "\\xff");
     assertRejected(400, "key is required", "POST data/key/delete");
@@ -241,11 +161,11 @@ class DataBrowserTest {
   void historyIncludesDeletionsAndEndsAtTheCompaction() throws IOException {
     ok("POST data/key", "key", "h", "value", "first");
     String first = ok("GET data/key", "key", "h").at("/shown/revision").asString();
-    ok("POST data/key/delete", "key", "h");
+    deleteKey("h");
     for (int i = 0; i < 20; i++) {
       String revision =
           i == 0 ? "0" : ok("GET data/key", "key", "h").at("/shown/revision").asString();
-      ok("POST data/key", "key", "h", "value", "v" + i, "revision", revision);
+      ok("POST data/key", "key", "h", "value", "v" + i, "seen", revision);
     }
     List<List<String>> history = pages("/value/text", "GET data/key", "key", "h");
     assertThat(history).containsExactly(numbered("v%d", 20).reversed(), List.of("", "first"));
@@ -266,8 +186,8 @@ class DataBrowserTest {
     assertThat(before.at("/expiry/grantedMs").asLong()).isEqualTo(3_600_000);
     assertThat(before.at("/expiry/ttlMs").asLong()).isPositive();
     String revision = before.get("revision").asString();
-    ok("POST data/key", "key", "leased", "value", "2", "revision", revision);
-    assertRejected(409, "has changed", "POST data/key", "key", "leased", "revision", revision);
+    ok("POST data/key", "key", "leased", "value", "2", "seen", revision);
+    assertRejected(409, "has changed", "POST data/key", "key", "leased", "seen", revision);
     assertRejected(409, "already exists", "POST data/key", "key", "leased", "ttlSeconds", "5");
     assertRejected(400, "100 years", "POST data/key", "key", "new", "ttlSeconds", "0");
     JsonNode after = ok("GET data/keys", "prefix", "leased").at("/items/0");
@@ -342,19 +262,38 @@ class DataBrowserTest {
     String write = "POST data/entry";
     for (String type : List.of("string", "hash", "list", "set", "zset", "stream")) {
       String key = "\\xfe" + type;
-      ok(write, "key", key, "type", type, "create", "1", "score", "1", "ttlSeconds", "3600");
-      ok(write, "key", key, "type", type, "field", "f", "score", "2", "value", "v");
+      ok(
+          write,
+          "key",
+          key,
+          "type",
+          type,
+          "create",
+          "1",
+          "field",
+          "e",
+          "score",
+          "1",
+          "ttlSeconds",
+          "3600");
+      String seen = ok("GET data/entry", "key", key).get("seen").asString();
+      ok(write, "key", key, "type", type, "field", "f", "score", "2", "value", "v", "seen", seen);
       JsonNode entry = ok("GET data/entries", "pattern", key).at("/items/0");
       assertThat(entry.get("type").asString()).isEqualTo(type);
       assertThat(entry.get("length").asInt()).isEqualTo(type.equals("string") ? 1 : 2);
       assertThat(entry.get("ttlMs").asLong()).isPositive();
     }
     String key = "\\xfehash";
-    assertRejected(409, "is now a hash", write, "key", key, "type", "string");
-    assertRejected(409, "already exists", write, "key", key, "type", "hash", "create", "1");
+    assertRejected(409, "has changed", write, "key", key, "type", "string");
+    assertRejected(409, "already exists", write, "key", key, "type", "set", "create", "1");
     ok("POST data/entry/expire", "key", key);
     assertThat(ok("GET data/entry", "key", key).get("ttlMs").asLong()).isEqualTo(-1);
-    ok("POST data/entry/delete", "key", key);
+    ok(
+        "POST data/entry/delete",
+        "key",
+        key,
+        "seen",
+        ok("GET data/entry", "key", key).get("seen").asString());
     assertThat(ok("GET data/entry", "key", key).get("type").asString()).isEqualTo("none");
     assertRejected(404, "does not exist", "POST data/entry/expire", "key", key, "ttlSeconds", "5");
 
@@ -423,7 +362,7 @@ class DataBrowserTest {
     assertThat(ok("GET data/event", "position", found.get("position").asString()).get(0))
         .isEqualTo(found);
 
-    ok("POST data/stream/delete", "stream", "order-1");
+    ok("POST data/stream/delete", "stream", "order-1", "seen", "51");
     assertThat(ok("GET data/events", "stream", "order-1").get("items")).isEmpty();
     assertThat(flat(pages("/state", "GET data/streams", "contains", "order")))
         .containsExactly("soft_deleted");
@@ -463,7 +402,7 @@ class DataBrowserTest {
       assertThat(third.at("/event/data/text").asString()).isEqualTo("{\"amount\":2}");
       assertThat(ok("GET data/stream", "stream", "sum-1").get("snapshots")).isEmpty();
 
-      ok("POST data/stream/delete", "stream", "long-sum-1");
+      ok("POST data/stream/delete", "stream", "long-sum-1", "seen", "29");
       assertThat(ok("GET data/stream", "stream", "long-sum-1").has("event")).isFalse();
       store.handle("long-sum-1", RULES, 1);
       JsonNode recreated = ok("GET data/stream", "stream", "long-sum-1", "revision", "0");

@@ -1,5 +1,6 @@
 package dev.trimaran.embedded;
 
+import dev.trimaran.base.file.DurationText;
 import dev.trimaran.client.Trimaran;
 import dev.trimaran.client.failure.TrimaranException;
 import java.time.Duration;
@@ -96,7 +97,10 @@ public final class EmbeddedMember implements AutoCloseable {
     }
     if (!isReady) {
       throw TrimaranException.unavailable(
-          "the member " + name().orElseThrow() + " is not ready after " + timeout,
+          "the member "
+              + name().orElseThrow()
+              + " is not ready after "
+              + DurationText.format(timeout),
           "check the log, and that all members of " + uri + " are running");
     }
   }

@@ -109,12 +109,29 @@ public final class FaultCommand extends ConsoleCommand {
                 + (node.isEmpty() ? "" : ": " + node + " is neither killed nor paused")
             : fault
                 + " "
-                + String.join(", ", names)
+                + String.join(", ", targets(names))
                 + (hasDuration ? " for " + seconds + " s" : "");
     output()
         .result(
-            Map.of("fault", fault.name(), "nodes", names, "seconds", hasDuration ? seconds : 0),
+            Map.of(
+                "fault",
+                fault.name(),
+                "nodes",
+                names,
+                "to",
+                peerName,
+                "seconds",
+                hasDuration ? seconds : 0),
             line);
+  }
+
+  /** Returns the names of the affected nodes, or of their links to the node of {@code --to}. */
+  private List<String> targets(List<String> names) {
+    if (peerName.isEmpty()) {
+      return names;
+    }
+    String link = (fault == Fault.Kind.oneway ? "->" : "-") + peerName;
+    return names.stream().filter(name -> !name.equals(peerName)).map(name -> name + link).toList();
   }
 
   private void allowOptionOnlyIf(boolean applies, String option) {

@@ -42,6 +42,7 @@ abstract sealed class RingQuery extends ConsoleCommand {
     public void run() {
       RingState ring = RingState.fetch(connection);
       output().result(ring.data(), out -> new RingPrinter(ring).print(out, ranges));
+      ring.minorityWarning().ifPresent(output()::note);
     }
   }
 
@@ -67,6 +68,7 @@ abstract sealed class RingQuery extends ConsoleCommand {
                   orDash(String.join(",", RingState.replicas(location))),
                   location.number("epoch"));
       output().result(location.data(), table::print);
+      RingState.fetch(connection).minorityWarning().ifPresent(output()::note);
     }
   }
 
@@ -111,6 +113,7 @@ abstract sealed class RingQuery extends ConsoleCommand {
       if (!plan.text("warning").isEmpty()) {
         output().note("warning: " + plan.text("warning"));
       }
+      RingState.fetch(connection).minorityWarning().ifPresent(output()::note);
     }
 
     static void print(PrintStream out, RingReply plan) {

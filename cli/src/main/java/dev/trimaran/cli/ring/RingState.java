@@ -48,6 +48,17 @@ record RingState(RingReply reply) {
         .toList();
   }
 
+  /** Returns a warning if the node that replied may have missed failovers. */
+  Optional<String> minorityWarning() {
+    List<RingReply> voters = nodes().stream().filter(node -> node.number("voter") == 1).toList();
+    long alive = voters.stream().filter(RingState::isAlive).count();
+    String warning =
+        "warning: this may be out of date, because %s reaches only %s of %s voters; ask another node";
+    return 2 * alive > voters.size()
+        ? Optional.empty()
+        : Optional.of(warning.formatted(reply.text("self"), alive, voters.size()));
+  }
+
   RingHealth health() {
     return new RingHealth(
         nodes().size(),

@@ -55,7 +55,7 @@ public final class Workloads implements AutoCloseable {
     startInBackground(new DemoStock(log)::run);
     startInBackground(new DemoReport(cluster.path(), loads)::run);
     startInBackground(new AcknowledgingConsumer(events, login, "$et-OrderShipped", "mail")::run);
-    startInBackground(new CrashMonitor(cluster, List.copyOf(loads.values()), crashes)::run);
+    startInBackground(new CrashMonitor(cluster, loads, crashes)::run);
   }
 
   private static void runWorker(String name, ClusterDirectory cluster) throws InterruptedException {

@@ -39,9 +39,9 @@ final class ByteText {
 
   private static final Pattern ESCAPE = Pattern.compile("\\\\x(\\p{XDigit}{2})");
 
-  /** Invisible characters, and a backslash that would be read as the start of an escape. */
+  /** Invisible characters, a leading space, and a backslash that would start an escape. */
   private static final Pattern NEEDS_ESCAPE =
-      Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]|\\\\(?=x\\p{XDigit}{2})");
+      Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]|^\\p{Zs}|\\\\(?=x\\p{XDigit}{2})");
 
   private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}&&[^\\t\\n\\r]]");
   private static final HexFormat ESCAPES = HexFormat.of().withPrefix("\\x");

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
  * The data browser's routes for the cache. Every route takes the number of a database as {@code
@@ -38,9 +39,12 @@ record CacheBrowser(CacheClient client, boolean isInRing) {
     return Map.of(
         "GET /api/data/entries", inSession(CacheBrowser::list),
         "GET /api/data/entry", inSession(this::show),
-        "POST /api/data/entry", inSession(CacheBrowser::write),
-        "POST /api/data/entry/expire", inSession(CacheBrowser::expire),
-        "POST /api/data/entry/delete", inSession(CacheBrowser::delete));
+        "POST /api/data/entry",
+            inSession((cache, request) -> new CacheWrites(cache, request).write()),
+        "POST /api/data/entry/expire",
+            inSession((cache, request) -> new CacheWrites(cache, request).expire()),
+        "POST /api/data/entry/delete",
+            inSession((cache, request) -> new CacheWrites(cache, request).delete()));
   }
 
   @FunctionalInterface
@@ -71,7 +75,7 @@ record CacheBrowser(CacheClient client, boolean isInRing) {
     if (!request.text("type").isEmpty()) {
       filters.addAll(List.of("TYPE", CacheType.of(request.text("type")).redisName()));
     }
-    String cursor = CacheType.scanCursor(request);
+    String cursor = CacheType.scanCursor(request.text("cursor"));
     List<byte[]> keys = new ArrayList<>();
     long deadline = System.nanoTime() + MAX_SCAN_TIME.toNanos();
     for (int scans = 0; scans < MAX_SCANS; scans++) {
@@ -121,7 +125,7 @@ record CacheBrowser(CacheClient client, boolean isInRing) {
       String name = checked(replies.next()).text();
       putNumber(item, "ttlMs", replies.next());
       putNumber(item, "memoryBytes", replies.next());
-      if (!name.equals("none")) {
+      if (!name.equals(CacheType.NONE)) {
         CacheType type = CacheType.of(name);
         item.put("type", name);
         found.add(new Found(type, item));
@@ -156,75 +160,36 @@ record CacheBrowser(CacheClient client, boolean isInRing) {
   /** Returns a key with its value, or with the page of its elements at {@code cursor}. */
   private Object show(Session cache, Request request) throws RejectedRequestException {
     byte[] key = request.key();
-    List<Map<String, Object>> found = describe(cache, List.of(key), ByteText.MAX_VALUE_BYTES);
-    Map<String, Object> entry = new HashMap<>(Map.of("type", "none"));
-    for (Map<String, Object> item : found) {
-      entry.putAll(item);
-      CacheType type = CacheType.of(String.valueOf(item.get("type")));
-      entry.putAll(type.read(cache, key, request));
-    }
+    Map<String, Object> entry = read(cache, key, _ -> request.text("cursor"));
     if (isInRing) {
       entry.put("place", CacheRoutes.toJson(cache.call("RING", "LOOKUP", key)));
     }
     return entry;
   }
 
+  /** Reads the part of a key that the version {@code seen} covers. */
+  static Map<String, Object> readAgain(Session cache, byte[] key, String seen)
+      throws RejectedRequestException {
+    String[] parts = seen.split(":", 3);
+    return read(cache, key, type -> parts.length == 3 && parts[0].equals(type) ? parts[2] : "");
+  }
+
   /**
-   * Sets a string, or adds an element to a collection. The key must not exist if {@code create} is
-   * given, and must otherwise have the given type. It keeps its TTL unless {@code ttlSeconds} is
-   * given.
+   * Reads a key. Its version {@code seen} covers everything that the page displays, except TTLs.
+   *
+   * @param cursors returns the cursor for the name of the key's type
    */
-  private static Object write(Session cache, Request request) throws RejectedRequestException {
-    byte[] key = request.key();
-    CacheType type = CacheType.of(request.text("type"));
-    long seconds = request.ttlSeconds();
-    List<Object> command = new ArrayList<>(type.writeCommand(key, request));
-    String existing = cache.call("TYPE", key).text();
-    boolean creates = !request.text("create").isEmpty();
-    if (creates && !existing.equals("none")) {
-      throw new RejectedRequestException(409, "this key already exists; open it to change it");
+  private static Map<String, Object> read(Session cache, byte[] key, UnaryOperator<String> cursors)
+      throws RejectedRequestException {
+    Map<String, Object> entry =
+        new HashMap<>(Map.of("type", CacheType.NONE, "seen", CacheType.NONE));
+    for (Map<String, Object> item : describe(cache, List.of(key), ByteText.MAX_VALUE_BYTES)) {
+      String type = String.valueOf(item.get("type"));
+      String cursor = cursors.apply(type);
+      entry.putAll(item);
+      entry.putAll(CacheType.of(type).read(cache, key, cursor));
+      entry.put("seen", type + ":" + CacheType.digest(entry) + ":" + cursor);
     }
-    if (!creates && !existing.equals(type.redisName())) {
-      throw new RejectedRequestException(
-          409,
-          "nothing was written, because the key "
-              + (existing.equals("none") ? "has expired or was deleted" : "is now a " + existing));
-    }
-    if (type == CacheType.STRING) {
-      command.add(creates ? "NX" : "XX");
-      command.addAll(seconds == 0 ? List.of("KEEPTTL") : List.of("EX", seconds));
-      if (!cache.call(command.toArray()).text().equals("OK")) {
-        throw new RejectedRequestException(
-            409, "nothing was written, because another client just created or deleted the key");
-      }
-    } else {
-      cache.call(command.toArray());
-      if (seconds != 0) {
-        cache.call("EXPIRE", key, seconds);
-      }
-    }
-    return Map.of("said", "Written.");
-  }
-
-  /** Sets a key's TTL to {@code ttlSeconds}, or removes the TTL if that field is empty. */
-  private static Object expire(Session cache, Request request) throws RejectedRequestException {
-    byte[] key = request.key();
-    long seconds = request.ttlSeconds();
-    if (seconds == 0) {
-      cache.call("PERSIST", key);
-    }
-    requireKey(seconds == 0 ? cache.call("EXISTS", key) : cache.call("EXPIRE", key, seconds));
-    return Map.of("said", seconds == 0 ? "The key has no TTL now." : "The TTL is set.");
-  }
-
-  private static Object delete(Session cache, Request request) throws RejectedRequestException {
-    requireKey(cache.call("UNLINK", request.key()));
-    return Map.of("said", "Deleted.");
-  }
-
-  private static void requireKey(Reply affected) throws RejectedRequestException {
-    if (affected.equals(new Int(0))) {
-      throw new RejectedRequestException(404, "the key does not exist; it may have expired");
-    }
+    return entry;
   }
 }

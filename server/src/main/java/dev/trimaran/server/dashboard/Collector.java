@@ -10,6 +10,7 @@ import dev.trimaran.server.host.Instruments;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
@@ -235,7 +236,10 @@ final class Collector {
     private String incarnation = "";
     private long offset;
     private long second;
-    private long lastResponseMicros;
+
+    /** The node's wall clock minus this node's, so that health lines fit into the node's trace. */
+    private long clockOffsetMicros;
+
     private String condition = "";
     private int timeoutsUntilSilent = INITIAL_TIMEOUTS_UNTIL_SILENT;
 
@@ -257,13 +261,14 @@ final class Collector {
     private void pollLoop() {
       polling.lock();
       try {
-        lastResponseMicros = Instruments.micros();
         while (connectedBrowsers.get() > 0 && !isRetired) {
           poll();
           Thread.sleep(POLL_INTERVAL);
         }
         if (isRetired) {
           recordHealth("removed", "");
+        } else if (!condition.equals("alive")) {
+          recordHealth("unknown", ""); // Nobody will notice the end of the outage or the fault.
         }
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
@@ -329,9 +334,8 @@ final class Collector {
     }
 
     /**
-     * Returns the health status to show for a node after a failed request. A node that cannot be
-     * reached over the network is reported as "unreachable" instead of "dead", because it may still
-     * be running.
+     * Returns the health status to show for a node after a failed request. Only a refused
+     * connection shows that the node is not running.
      */
     private static String healthAfter(Throwable failure) {
       for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
@@ -344,7 +348,10 @@ final class Collector {
           return "unreachable";
         }
       }
-      return DashboardDialer.isTlsFailure(failure) ? "refuses" : "dead";
+      if (DashboardDialer.isTlsFailure(failure)) {
+        return "refuses";
+      }
+      return failure.getCause() instanceof ConnectException ? "dead" : "silent";
     }
 
     /** Processes a response, which consists of trace lines followed by one line of metrics. */
@@ -359,19 +366,15 @@ final class Collector {
       incarnation = last.path("run").asString();
       offset = last.path("next").asLong();
       metrics = last.without("load").toString();
-      lastResponseMicros = last.path("t").asLong();
+      clockOffsetMicros = last.path("t").asLong() - Instruments.micros();
       recordHealth("alive", last.path("links").asString());
     }
 
-    /**
-     * Adds a trace line if the node's health or its injected network faults have changed. The line
-     * is timestamped just after the node's last response, so that the trace shows a failure before
-     * the other nodes' reactions to it.
-     */
+    /** Adds a trace line if the node's health or its injected network faults have changed. */
     private void recordHealth(String health, String links) {
       if (!condition.equals(health + links)) {
         condition = health + links;
-        TraceLine line = TraceLine.of(++lastResponseMicros, name, "health");
+        TraceLine line = TraceLine.of(Instruments.micros() + clockOffsetMicros, name, "health");
         lines.accept(line.with("health", health).with("links", links).toString());
       }
     }

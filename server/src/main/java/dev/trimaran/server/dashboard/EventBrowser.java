@@ -167,8 +167,9 @@ record EventBrowser(StreamRoutes streams) {
         isLive ? limits.truncateBefore() : 0);
   }
 
-  /** Soft-deletes a stream, which hides its events but allows the name to be used again. */
-  private Object delete(Request request) throws RejectedRequestException, InterruptedException {
+  /** Soft-deletes a stream whose last revision is {@code seen}. Its name can be used again. */
+  private Object delete(Request request)
+      throws IOException, RejectedRequestException, InterruptedException {
     String stream = request.text("stream");
     if (stream.isEmpty() || StreamNames.isSystem(stream)) {
       throw new RejectedRequestException(
@@ -176,7 +177,9 @@ record EventBrowser(StreamRoutes streams) {
     }
     var truncation = new Truncation(streams.reader(), new SystemRandomness());
     EventWriter writer = streams.store().writer();
-    var guard = new StreamAppend(stream, ExpectedRevision.STREAM_EXISTS, List.of());
+    var guard =
+        new StreamAppend(
+            stream, new ExpectedRevision.Exactly(request.number("seen", 0)), List.of());
     CompletableFuture<CommandResult> result =
         CompletableFuture.supplyAsync(
             () -> {
@@ -191,7 +194,18 @@ record EventBrowser(StreamRoutes streams) {
     if (Request.await(result) instanceof CommandResult.Written) {
       return Map.of("said", "The stream is deleted.");
     }
-    throw new RejectedRequestException(
+    StreamState state = streams.reader().state(stream);
+    if (state.kind() != StreamState.Kind.LIVE) {
+      throw missingStream();
+    }
+    String revision = Long.toString(state.revision());
+    return new Conflict(
+        "nothing was deleted, because the stream has new events, up to revision " + revision,
+        Map.of("seen", revision));
+  }
+
+  private static RejectedRequestException missingStream() {
+    return new RejectedRequestException(
         404, "nothing was deleted: the stream does not exist or is already deleted");
   }
 }

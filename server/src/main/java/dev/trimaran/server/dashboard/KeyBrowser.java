@@ -196,22 +196,19 @@ record KeyBrowser(KeyRoutes api, KvReader reader) {
   }
 
   /**
-   * Writes a key if it was last modified at {@code revision}, where 0 means that it must not exist.
-   * The key gets a new lease if {@code ttlSeconds} is given, and otherwise keeps its lease.
+   * Writes a key if it was last modified at the revision {@code seen}, where 0 means that it must
+   * not exist. The key gets a new lease if {@code ttlSeconds} is given, and otherwise keeps its
+   * lease.
    */
   private Object write(Request request) throws RejectedRequestException, InterruptedException {
     byte[] key = request.key();
-    long expected = request.number("revision", 0);
+    long expected = request.number("seen", 0);
     Map<String, Object> put = new HashMap<>(Map.of("key", key, "value", request.value()));
     long seconds = request.ttlSeconds();
     String lease =
         seconds == 0 ? "" : api.call("lease/grant", Map.of("TTL", seconds)).path("ID").asString();
     put.putAll(lease.isEmpty() ? Map.of("ignore_lease", expected != 0) : Map.of("lease", lease));
-    var unchanged = Map.of("key", key, "target", "MOD", "mod_revision", Long.toString(expected));
-    JsonNode result =
-        api.call(
-            "kv/txn",
-            Map.of("compare", List.of(unchanged), "success", List.of(Map.of("request_put", put))));
+    JsonNode result = ifUnchanged(key, expected, Map.of("request_put", put));
     if (result.path("succeeded").asBoolean(false)) {
       return Map.of(
           "said", "Written at revision " + result.at("/header/revision").asString() + ".");
@@ -219,19 +216,48 @@ record KeyBrowser(KeyRoutes api, KvReader reader) {
     if (!lease.isEmpty()) {
       api.call("lease/revoke", Map.of("ID", lease));
     }
-    throw new RejectedRequestException(
-        409,
-        expected == 0
-            ? "this key already exists; open it and choose Edit to change its value"
-            : "nothing was written, because the key has changed since revision %s; cancel and edit it again"
-                .formatted(expected));
+    return conflict(current(key), expected);
   }
 
   private Object delete(Request request) throws RejectedRequestException, InterruptedException {
-    JsonNode result = api.call("kv/deleterange", Map.of("key", request.key()));
-    if (result.path("deleted").asLong(0) == 0) {
+    byte[] key = request.key();
+    long expected = request.number("seen", 0);
+    JsonNode result =
+        ifUnchanged(key, expected, Map.of("request_delete_range", Map.of("key", key)));
+    if (expected != 0 && result.path("succeeded").asBoolean(false)) {
+      return Map.of(
+          "said", "Deleted at revision " + result.at("/header/revision").asString() + ".");
+    }
+    Map<String, Object> current = current(key);
+    if (!current.containsKey("value")) {
       throw new RejectedRequestException(404, "nothing was deleted: the key does not exist");
     }
-    return Map.of("said", "Deleted at revision " + result.at("/header/revision").asString() + ".");
+    return conflict(current, expected);
+  }
+
+  private JsonNode ifUnchanged(byte[] key, long revision, Map<String, Object> operation)
+      throws RejectedRequestException, InterruptedException {
+    var unchanged = Map.of("key", key, "target", "MOD", "mod_revision", Long.toString(revision));
+    return api.call("kv/txn", Map.of("compare", List.of(unchanged), "success", List.of(operation)));
+  }
+
+  private Map<String, Object> current(byte[] key)
+      throws RejectedRequestException, InterruptedException {
+    Map<String, Object> current = new HashMap<>(Map.of("seen", "0"));
+    for (Version latest : read(() -> reader.history(key, Long.MAX_VALUE, 1))) {
+      if (latest.value() != null) {
+        current.putAll(describe(latest, ByteText.MAX_VALUE_BYTES, Map.of()));
+        current.put("seen", Long.toString(latest.modRevision()));
+      }
+    }
+    return current;
+  }
+
+  private static Conflict conflict(Map<String, Object> current, long expected) {
+    String reason =
+        !current.containsKey("value")
+            ? "has expired or was deleted"
+            : expected == 0 ? "already exists" : "has changed since revision " + expected;
+    return new Conflict("nothing was changed, because the key " + reason, current);
   }
 }

@@ -40,10 +40,19 @@ final class Manual {
       <title>Trimaran manual: %s</title>
       <link rel="icon" href="/icon.svg">
       <link rel="stylesheet" href="/page.css">
+      <nav class="manual-links" aria-label="Manual">
+      <a href="/manual/">Contents of the manual</a> <a href="/">Dashboard</a>
+      </nav>
       <main class="manual">
       %s</main>
       </html>
       """;
+
+  /** The page for an address that is neither a file of the dashboard nor a part of the manual. */
+  static final String NOT_FOUND =
+      TEMPLATE.formatted(
+          "page not found",
+          "<h1>Page not found</h1><p>Check the address, or follow one of the links above.</p>");
 
   private Manual() {}
 

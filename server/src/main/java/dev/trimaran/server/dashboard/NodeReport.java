@@ -106,8 +106,8 @@ final class NodeReport {
   private void addCache(Map<String, Object> next) {
     try {
       if (keys != null) {
-        next.put("hot", keys.execute("HOTKEYS", "5"));
-        next.put("big", keys.execute("BIGKEYS", "5"));
+        next.put("hot", keys.topKeys("HOTKEYS"));
+        next.put("big", keys.topKeys("BIGKEYS"));
       }
     } catch (RejectedRequestException e) {
       next.put("cacheTrouble", String.valueOf(e.getMessage()));

@@ -81,8 +81,12 @@ final class Request {
   }
 
   long number(String name, long defaultValue) throws RejectedRequestException {
+    return number(name, text(name), defaultValue);
+  }
+
+  static long number(String name, String text, long defaultValue) throws RejectedRequestException {
     try {
-      long number = text(name).isEmpty() ? defaultValue : Long.parseLong(text(name));
+      long number = text.isEmpty() ? defaultValue : Long.parseLong(text);
       if (number >= 0) {
         return number;
       }
@@ -90,7 +94,7 @@ final class Request {
       // Rejected below, like a negative number.
     }
     throw new RejectedRequestException(
-        400, name + " is '" + text(name) + "'; expected a non-negative integer");
+        400, name + " is '" + text + "'; expected a non-negative integer");
   }
 
   /** Returns a field that is written in the notation of {@link ByteText#escape}. */
@@ -98,12 +102,18 @@ final class Request {
     return ByteText.unescape(text(name));
   }
 
+  /** Like {@link #bytes}, for a required field. */
+  byte[] name(String name) throws RejectedRequestException {
+    if (text(name).isBlank()) {
+      throw new RejectedRequestException(
+          400, "a " + name + " is required; to name it with spaces only, write a space as \\x20");
+    }
+    return bytes(name);
+  }
+
   /** Returns the required field {@code key}. */
   byte[] key() throws RejectedRequestException {
-    if (text("key").isEmpty()) {
-      throw new RejectedRequestException(400, "a key is required");
-    }
-    byte[] key = bytes("key");
+    byte[] key = name("key");
     if (key.length > ByteText.MAX_KEY_BYTES) {
       throw new RejectedRequestException(
           400, "the dashboard accepts keys of at most 4 KiB; use the trimaran CLI for longer keys");

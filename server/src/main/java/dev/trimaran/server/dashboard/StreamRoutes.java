@@ -2,6 +2,7 @@ package dev.trimaran.server.dashboard;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.trimaran.base.codec.Digests;
 import dev.trimaran.events.core.model.CommandResult;
 import dev.trimaran.events.core.model.ContentType;
 import dev.trimaran.events.core.model.Direction;
@@ -118,10 +119,14 @@ record StreamRoutes(EventServer.Parts store) {
         "metadata", Request.toDisplayText(event.event().metadata()));
   }
 
+  /**
+   * Appends an event. Its ID follows from its content and from the {@code form} that the page has
+   * opened, so the store recognizes a request that is repeated after a lost response.
+   */
   Object append(Request request) throws RejectedRequestException, InterruptedException {
     String stream = request.text("stream");
     String type = request.text("type");
-    if (stream.isEmpty() || type.isEmpty() || StreamNames.isSystem(stream, type)) {
+    if (stream.isBlank() || type.isBlank() || StreamNames.isSystem(stream, type)) {
       throw new RejectedRequestException(
           400, "a stream name and an event type are required, and neither may start with $");
     }
@@ -130,7 +135,9 @@ record StreamRoutes(EventServer.Parts store) {
       throw new RejectedRequestException(
           400, "the data is not JSON; enter a JSON value such as {\"total\": 12}");
     }
-    UUID id = UUID.randomUUID();
+    String form = request.text("form");
+    String identity = String.join("\0", form, stream, type, Digests.sha256Hex(data));
+    UUID id = form.isEmpty() ? UUID.randomUUID() : UUID.nameUUIDFromBytes(identity.getBytes(UTF_8));
     var event =
         new ProposedEvent(
             new EventId(id.getMostSignificantBits(), id.getLeastSignificantBits()),
@@ -143,7 +150,9 @@ record StreamRoutes(EventServer.Parts store) {
     var command = new EventCommand.Append(System.currentTimeMillis(), List.of(write), null);
     try {
       if (Request.await(store.writer().write(command)) instanceof CommandResult.Written written) {
-        return Map.of("said", "written at revision " + written.written().getFirst().last());
+        String outcome =
+            written.repeated() ? "Already appended at revision " : "Appended at revision ";
+        return Map.of("said", outcome + written.written().getFirst().last() + ".");
       }
     } catch (IllegalArgumentException exceedsLimit) {
       throw new RejectedRequestException(400, String.valueOf(exceedsLimit.getMessage()));
@@ -157,7 +166,7 @@ record StreamRoutes(EventServer.Parts store) {
     try {
       var key = new GroupKey(request.text("stream"), request.text("group"));
       store.groups().replayParked(key, Long.MAX_VALUE);
-      return Map.of("said", "the parked messages are being redelivered");
+      return Map.of("said", "The parked messages are being redelivered.");
     } catch (GroupException e) {
       throw new RejectedRequestException(409, String.valueOf(e.getMessage()));
     }

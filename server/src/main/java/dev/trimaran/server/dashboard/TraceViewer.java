@@ -17,6 +17,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -39,6 +41,9 @@ public final class TraceViewer {
       Example:
         trimaran trace open n1.ndjson n2.ndjson n3.ndjson
       """;
+
+  private static final Pattern SAVED_TRACE =
+      Pattern.compile("<script id=\"saved-trace\" type=\"application/json\">([^<]*)</script>");
 
   private TraceViewer() {}
 
@@ -70,7 +75,7 @@ public final class TraceViewer {
       WebServer server = serve(lines, (int) Math.max(0, port));
       out.println("http://127.0.0.1:" + server.port() + "/#/raft" + (at < 0 ? "" : "?t=" + at));
       return 0;
-    } catch (IOException e) {
+    } catch (IOException | JacksonException e) {
       err.println("trimaran: " + e.getMessage());
       return 1;
     }
@@ -97,7 +102,7 @@ public final class TraceViewer {
       }
       return;
     }
-    List<String> fileLines = TextInput.lines(path);
+    List<String> fileLines = savedLines(TextInput.lines(path));
     for (int i = 0; i < fileLines.size(); i++) {
       long version = version(fileLines.get(i));
       if (version == Trace.VERSION) {
@@ -111,6 +116,23 @@ public final class TraceViewer {
         throw new IOException(path + ", line " + (i + 1) + ": not a trace line");
       }
     }
+  }
+
+  /** Returns the trace in a page that the dashboard has saved, or else the file's own lines. */
+  private static List<String> savedLines(List<String> file) {
+    for (String line : file) {
+      Matcher saved = SAVED_TRACE.matcher(line);
+      if (saved.matches()) {
+        return Request.JSON
+            .readTree(saved.group(1))
+            .path("lines")
+            .valueStream()
+            .filter(each -> each.has("v"))
+            .map(JsonNode::toString)
+            .toList();
+      }
+    }
+    return file;
   }
 
   private static long version(String line) {

@@ -185,7 +185,8 @@ final class WebServer implements AutoCloseable {
       memory.release(request.parserBytes());
       Object result = route.handle(request);
       if (result != null) {
-        Request.JSON.writeValue(exchange.stream("application/json"), result);
+        int status = result instanceof Conflict ? 409 : 200;
+        Request.JSON.writeValue(exchange.stream(status, "application/json"), result);
       }
     }
   }
@@ -285,9 +286,11 @@ final class WebServer implements AutoCloseable {
       exchange.respond(301, "text/plain", new byte[0]);
       return;
     }
-    String content =
-        Manual.render(path.substring(Manual.PREFIX.length()))
-            .orElseThrow(() -> new RejectedRequestException(404, "the manual has no such page"));
+    String content = Manual.render(path.substring(Manual.PREFIX.length())).orElse(null);
+    if (content == null) {
+      sendNotFound(exchange);
+      return;
+    }
     String type = "text/html";
     if (path.endsWith(".svg")) {
       type = "image/svg+xml";
@@ -303,11 +306,21 @@ final class WebServer implements AutoCloseable {
     try (InputStream in =
         name.matches() ? WebServer.class.getResourceAsStream("page" + path) : null) {
       if (in == null || !exchange.method().equals("GET")) {
-        throw new RejectedRequestException(404, "not found on this node");
+        sendNotFound(exchange);
+        return;
       }
       String type = CONTENT_TYPES.get(name.group(1)) + "; charset=utf-8";
       in.transferTo(exchange.stream(type));
     }
+  }
+
+  private static void sendNotFound(BlockingExchange exchange)
+      throws IOException, RejectedRequestException {
+    if (exchange.path().startsWith("/api/")) {
+      throw new RejectedRequestException(
+          404, "this node does not run the system that has this data");
+    }
+    exchange.respond(404, "text/html; charset=utf-8", Manual.NOT_FOUND.getBytes(UTF_8));
   }
 
   /** An error may quote the request, so it is shortened. */

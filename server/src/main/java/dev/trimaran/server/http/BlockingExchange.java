@@ -134,7 +134,13 @@ public final class BlockingExchange {
    * @throws IOException if the connection is closed, or a response has already been started
    */
   public OutputStream stream(String contentType) throws IOException {
-    var response = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
+    return stream(200, contentType);
+  }
+
+  /** Like {@link #stream(String)}, with any status. */
+  public OutputStream stream(int status, String contentType) throws IOException {
+    var response =
+        new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(status));
     // HTTP/1.0 has no chunks, so only closing the connection can mark the end of the response.
     boolean hasChunks = request.protocolVersion().equals(HttpVersion.HTTP_1_1);
     HttpUtil.setTransferEncodingChunked(response, hasChunks);

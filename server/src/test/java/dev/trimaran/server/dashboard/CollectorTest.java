@@ -58,6 +58,9 @@ class CollectorTest {
 
       unanswered.set(Integer.MAX_VALUE);
       Await.asserted(() -> assertThat(recordedHealth()).containsExactly("alive", "silent"));
+
+      peer.stop(0);
+      Await.asserted(() -> assertThat(recordedHealth()).containsExactly("alive", "silent", "dead"));
     } finally {
       browser.cancel(true);
       peer.stop(0);

@@ -17,13 +17,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ManualTest {
 
   private static final Pattern LOCAL_LINK =
-      Pattern.compile("<(?:a href|img src)=\"(?!https?:)([^\"]+)");
+      Pattern.compile("<(?:a href|img src)=\"(?!https?:|/)([^\"]+)");
 
   @Test
   void aPageHasAnchorsTablesAndLinksToOtherPages() throws IOException {
     assertThat(Manual.render("dashboard.md").orElseThrow())
         .contains("id=\"throughput-errors-and-latency\"", "<table>")
-        .contains("href=\"operations/monitoring.md\"");
+        .contains("href=\"operations/monitoring.md\"", "href=\"/manual/\"", "href=\"/\"");
   }
 
   @Test

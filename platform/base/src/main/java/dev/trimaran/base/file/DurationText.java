@@ -8,8 +8,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Parses durations in the format used by Go programs such as etcd: {@code 500ms}, {@code 1.5s},
- * {@code 1h30m}. Days ({@code 7d}) and spelled-out units ({@code 5 min}) are accepted too.
+ * Parses and formats durations in the format used by Go programs such as etcd: {@code 500ms},
+ * {@code 1.5s}, {@code 1h30m}. Days ({@code 7d}) and spelled-out units ({@code 5 min}) are accepted
+ * too.
  */
 public final class DurationText {
 
@@ -19,6 +20,11 @@ public final class DurationText {
   private static final Pattern PART = Pattern.compile("\\G(" + NUMBER + ") ?([a-zµ]+) ?");
 
   private DurationText() {}
+
+  /** Formats a duration for a message, as in {@code 5s} or {@code 1h30m}. */
+  public static String format(Duration duration) {
+    return duration.toString().substring("PT".length()).toLowerCase(Locale.ROOT);
+  }
 
   /**
    * Parses a duration with explicit units. Only {@code 0} may omit the unit.

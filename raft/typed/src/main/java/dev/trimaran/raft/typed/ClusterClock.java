@@ -2,6 +2,7 @@ package dev.trimaran.raft.typed;
 
 import dev.trimaran.base.Durations;
 import dev.trimaran.base.NodeId;
+import dev.trimaran.base.file.DurationText;
 import dev.trimaran.base.port.Clock;
 import dev.trimaran.base.port.Loops;
 import dev.trimaran.base.port.Poller;
@@ -182,7 +183,7 @@ final class ClusterClock implements Poller {
       String message =
           isCompared()
               ? reportDisagreement(nowNanos)
-              : "no other node answered within " + limits.proposalTimeout();
+              : "no other node answered within " + DurationText.format(limits.proposalTimeout());
       waiters
           .remove()
           .future()

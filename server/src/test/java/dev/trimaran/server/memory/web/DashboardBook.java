@@ -100,7 +100,7 @@ public final class DashboardBook implements RecipeBook {
             recipe("largest key-value writes", this::writeKeys, "POST /api/data/key")
                 .after(() -> GatewayBook.removeKeys(gateway)),
             recipe("largest cache writes", this::writeEntries, "POST /api/data/entry")
-                .before(this::createString)
+                .before(this::createSet)
                 .after(this::removeEntries),
             recipe("largest event", this::writeEvent, "POST /api/events"),
             recipe(
@@ -143,21 +143,21 @@ public final class DashboardBook implements RecipeBook {
   }
 
   private static String largeValue(String key) {
-    return "{'key':'%s','type':'string','value':'%s'}".formatted(key, "v".repeat(MAX_VALUE_CHARS));
+    return "{'key':'%s','type':'set','value':'%s'}".formatted(key, "v".repeat(MAX_VALUE_CHARS));
   }
 
   private void writeKeys(int client) throws IOException {
     http.post("/api/data/key", largeValue("web/" + client)).expect(client, 200, "revision");
   }
 
-  private void createString() throws IOException {
+  private void createSet() throws IOException {
     try (RespClient redis = redis()) {
-      redis.call("SET", "web:string", "");
+      redis.call("SADD", "web:set", "");
     }
   }
 
   private void writeEntries(int client) throws IOException {
-    http.post("/api/data/entry", largeValue("web:string")).expect(client, 200, "Written");
+    http.post("/api/data/entry", largeValue("web:set")).expect(client, 200, "Written");
   }
 
   private void writeEvent(int client) throws IOException {
@@ -190,7 +190,7 @@ public final class DashboardBook implements RecipeBook {
 
   private void removeEntries() throws IOException {
     try (RespClient redis = redis()) {
-      redis.call("DEL", "web:string", "web:hash", "web:stream");
+      redis.call("DEL", "web:set", "web:hash", "web:stream");
     }
   }
 

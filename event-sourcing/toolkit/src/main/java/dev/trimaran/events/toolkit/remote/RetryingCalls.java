@@ -1,5 +1,6 @@
 package dev.trimaran.events.toolkit.remote;
 
+import dev.trimaran.base.file.DurationText;
 import dev.trimaran.base.net.OutboundProxies;
 import dev.trimaran.base.retry.ExponentialBackoff;
 import dev.trimaran.events.client.failover.CallFailure;
@@ -138,7 +139,7 @@ final class RetryingCalls {
               String.format(
                   Locale.ROOT,
                   "no node responded within %s after %d attempts (last error: %s); %s",
-                  timeout,
+                  DurationText.format(timeout),
                   failed.attempts(),
                   text(failed.mostInformative().cause()),
                   isIndefinite

@@ -1,6 +1,7 @@
 package dev.trimaran.raft.node.requests;
 
 import dev.trimaran.base.Durations;
+import dev.trimaran.base.file.DurationText;
 import dev.trimaran.base.memory.MemoryPool;
 import dev.trimaran.base.port.Clock;
 import dev.trimaran.raft.core.model.Proposal;
@@ -8,7 +9,6 @@ import dev.trimaran.raft.core.model.Refusal;
 import dev.trimaran.raft.node.model.Counter;
 import dev.trimaran.raft.node.model.NodeLimits;
 import dev.trimaran.raft.node.settings.NodeSettings;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -274,7 +274,7 @@ public final class Proposals {
   }
 
   private void timeOut(Pending pending) {
-    Duration timeout = limits.proposalTimeout();
+    String timeout = DurationText.format(limits.proposalTimeout());
     if (!pending.certainlyNotAppended()) {
       fail(
           pending,

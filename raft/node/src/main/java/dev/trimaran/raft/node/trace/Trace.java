@@ -106,7 +106,7 @@ public final class Trace implements Consensus, IdleTicks {
     }
     restored.entries().forEach(entry -> recordLastEntry(entry.index(), entry.term()));
     lastWritten = consensus.view();
-    write(lastWritten);
+    end(stateLine(lastWritten).with("started", true));
     timer = new TimerRecorder(consensus, source, () -> begin("timer"), this::end);
     timer.recordNow();
   }
@@ -316,6 +316,10 @@ public final class Trace implements Consensus, IdleTicks {
   private void write(View view) {
     lastWritten = view;
     ticksSinceState = 0;
+    end(stateLine(view));
+  }
+
+  private TraceLine stateLine(View view) {
     TraceLine line = begin("state").with("role", jsonName(view.role())).with("term", view.term());
     line.with("vote", name(view.vote())).with("leader", name(view.leader()));
     line.withStrings("voters", names(view.configuration().voters()));
@@ -336,7 +340,7 @@ public final class Trace implements Consensus, IdleTicks {
                 .with("match", follower.match())
                 .with("next", follower.next())
                 .with("state", jsonName(follower.state())));
-    end(line);
+    return line;
   }
 
   private TraceLine begin(String kind) {

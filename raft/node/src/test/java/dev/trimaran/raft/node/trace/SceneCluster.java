@@ -8,7 +8,6 @@ import dev.trimaran.raft.core.engine.RaftCore;
 import dev.trimaran.raft.core.model.Configuration;
 import dev.trimaran.raft.core.model.Effect;
 import dev.trimaran.raft.core.model.Entry;
-import dev.trimaran.raft.core.model.HardState;
 import dev.trimaran.raft.core.model.Input;
 import dev.trimaran.raft.core.model.Proposal;
 import dev.trimaran.raft.core.model.RaftLimits;
@@ -65,7 +64,7 @@ final class SceneCluster {
   }
 
   List<Long> logTerms(int node) {
-    return node(node).log.stream().map(Entry::term).toList();
+    return node(node).storage.restored().entries().stream().map(Entry::term).toList();
   }
 
   boolean allHaveCommitted(long index) {
@@ -140,8 +139,7 @@ final class SceneCluster {
   private final class Node implements Randomness {
     private final int number;
     private final NodeId id;
-    private final List<Entry> log = new ArrayList<>();
-    private HardState stored = Restored.NOTHING.hardState();
+    private final MemoryStorage storage = new MemoryStorage();
     private boolean isUp;
 
     @SuppressWarnings("NullAway.Init") // The cluster's constructor starts every node.
@@ -155,7 +153,7 @@ final class SceneCluster {
     void start() {
       var voters =
           Configuration.of(nodes.stream().map(node -> node.id).collect(Collectors.toSet()));
-      var restored = new Restored(stored, null, List.copyOf(log));
+      Restored restored = storage.restored();
       var source =
           new Trace.Source(
               "scene", node -> "n" + node.value(), () -> nowMillis * 1000L, Trace.EVERYTHING);
@@ -171,7 +169,7 @@ final class SceneCluster {
       List<Input> completions = new ArrayList<>();
       for (Effect effect : trace.step(input)) {
         if (effect instanceof Effect.Persist persist) {
-          store(persist);
+          storage.store(persist);
           completions.add(new Input.Persisted(persist.sequence()));
         } else if (effect instanceof Effect.Apply apply) {
           completions.add(new Input.Applied(apply.entries().getLast().index()));
@@ -180,16 +178,6 @@ final class SceneCluster {
         }
       }
       completions.forEach(this::step);
-    }
-
-    private void store(Effect.Persist persist) {
-      if (persist.hardState() != null) {
-        stored = persist.hardState();
-      }
-      for (Entry entry : persist.entries()) {
-        log.subList((int) entry.index() - 1, log.size()).clear();
-        log.add(entry);
-      }
     }
 
     boolean isSeparatedFrom(Node other) {

@@ -206,7 +206,7 @@ public final class ClusterUnderTest implements AutoCloseable {
       }
       case PAUSE -> {
         signal(node, ServerProcess::pause);
-        trace.record(node, "silent", List.of());
+        trace.record(node, "paused", List.of());
       }
       case CUT -> {
 

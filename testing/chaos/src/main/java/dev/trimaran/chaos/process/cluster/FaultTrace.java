@@ -26,7 +26,7 @@ final class FaultTrace {
   /**
    * Records a node's health.
    *
-   * @param health {@code alive}, {@code starting}, {@code silent} or {@code dead}. The viewer shows
+   * @param health {@code alive}, {@code starting}, {@code paused} or {@code dead}. The viewer shows
    *     a node as alive again once the node has traced its state
    * @param cutOff the nodes from which the node is partitioned
    */
