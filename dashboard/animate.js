@@ -8,7 +8,8 @@ import { runnerImport } from "vite";
 const path = (relative) => fileURLToPath(new URL(relative, import.meta.url));
 const load = async (name) => (await runnerImport(path(`src/trace/${name}.ts`))).module;
 const { Recording } = await load("recording");
-const { ARRIVAL, failoverReplay } = await load("replay");
+const { ARRIVAL } = await load("replay");
+const { failoverReplay } = await load("failover");
 const { between, messageLabel, messageTone, places, tallyLabel } = await load("drawing");
 
 const RECORDING = path("test/failover.ndjson");

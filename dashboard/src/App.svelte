@@ -2,6 +2,7 @@
   import { STATUSES } from "./api/verdict";
   import { health } from "./health.svelte";
   import { page } from "./page.svelte";
+  import { isShortcut } from "./shortcuts";
   import Form from "./parts/Form.svelte";
   import Help from "./parts/Help.svelte";
   import HelpPanel from "./parts/HelpPanel.svelte";
@@ -22,26 +23,26 @@
   const isCluster = $derived(page.view === "cluster" || !views.includes(page.view));
   const status = $derived(STATUSES[health.headline.status]);
 
-  function travel(move: () => void) {
-    if (page.view !== "cluster") page.go({}, "raft");
-    move();
+  const showsRaft = $derived(isCluster || page.view === "raft");
+
+  function stepBack() {
+    if (page.view !== "raft") page.visit(page.link({}, "raft"));
+    page.step(-1);
   }
 
   function injectAtLeader(fault: string) {
     const leader = page.moment().leader;
-    if (!page.hello?.chaos || !page.isLive) return;
+    // An election can be faster than a double click.
+    if (!page.hello?.chaos || !page.isLive || page.pendingFaults.some((each) => each.fault === fault)) return;
     const text = "No fault was injected, because no leader is known. Try again when there is one.";
     if (leader) page.fault(fault, leader.node);
     else page.faultAction.track(Promise.resolve({ text, isError: true }));
   }
 
-  const keys: Record<string, (() => void) | undefined> = {
-    ArrowLeft: () => (page.go({}, "raft"), page.step(-1)),
-    ArrowRight: () => travel(() => page.step(1)),
-    "[": () => travel(() => page.stepElection(-1)),
-    "]": () => travel(() => page.stepElection(1)),
-    "?": () => page.go({ help: page.view }),
-    l: () => page.seek(),
+  type Keys = Record<string, (() => void) | undefined>;
+  const commonKeys: Keys = { "?": () => page.visit(page.link({ help: page.view })), l: () => page.seek() };
+  const timeKeys: Keys = { ArrowLeft: stepBack, ArrowRight: () => page.step(1), "[": () => page.stepElection(-1), "]": () => page.stepElection(1) };
+  const faultKeys: Keys = {
     k: () => injectAtLeader("kill"),
     p: () => injectAtLeader("pause"),
     c: () => injectAtLeader("cut"),
@@ -49,10 +50,10 @@
   };
 
   function onkeydown(event: KeyboardEvent) {
-    const isTyping = (event.target as Element).matches("input:not([type=checkbox]), select, textarea, dialog, dialog *");
-    if (isTyping || event.ctrlKey || event.metaKey || event.altKey) return;
+    if (!isShortcut(event)) return;
     const view = views[Number(event.key) - 1];
-    const action = view ? () => page.go({}, view) : keys[event.key];
+    const keys = { ...commonKeys, ...(showsRaft && timeKeys), ...(showsRaft && !page.isReplaying && !event.repeat && faultKeys) };
+    const action = view ? () => page.visit(page.link({}, view)) : keys[event.key];
     if (!action) return;
     event.preventDefault();
     action();
@@ -89,7 +90,7 @@
   <Help topic={page.view} label="Help" />
 </header>
 <div class="bars">
-  {#if (isCluster || page.view === "raft") && page.groups.length && !page.hello?.file && !page.isReplaying}
+  {#if showsRaft && page.groups.length && !page.hello?.file && !page.isReplaying}
     <Leader kill={() => injectAtLeader("kill")} />
   {/if}
   <ReplayOffer />
@@ -99,6 +100,7 @@
   {#if page.needsPassword}
     <section>
       <h2>Enter the dashboard password</h2>
+      {#if sessionStorage.getItem("password") !== null}<p class="callout alarm" role="alert">The node has rejected that password.</p>{/if}
       <Form fields={["password"]} button="Log in" submit={logIn} />
     </section>
   {:else if page.view === "raft"}

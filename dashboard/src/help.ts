@@ -123,11 +123,11 @@ export const TOPICS: Topic[] = [
 
 export const SHORTCUTS: [keys: string[], effect: string][] = [
   [["1", "2", "3", "4", "5"], "Switch to a view"],
-  [["←", "→"], "Step back or forward in time"],
+  [["←", "→"], "Step back or forward in time, or through the stream in the Events view"],
   [["[", "]"], "Go to the previous or next election"],
   [["space", "esc"], "Play or pause a replay, or close it"],
   [["l"], "Return to the present"],
-  [["k", "p", "c"], "Kill, pause or isolate the leader, if faults are enabled"],
-  [["h"], "Heal all faults"],
+  [["k", "p", "c"], "Kill, pause or isolate the leader (Cluster and Raft views, if faults are enabled)"],
+  [["h"], "Heal all faults (Cluster and Raft views)"],
   [["?"], "Open this help"],
 ];

@@ -1,6 +1,6 @@
 // The state of the dashboard: the parameters in the URL, and the data received from the feed.
 import { untrack } from "svelte";
-import { Connection } from "./api/connection";
+import { Connection, type Current, type Rejection } from "./api/connection";
 import { stopsNode } from "./api/faults";
 import type { Hello, LocalReports, Statistics } from "./api/feed";
 import { ago, Freshness, STALE_MS, type Report } from "./api/freshness";
@@ -17,6 +17,9 @@ const FAULT_REPORT_MS = 700;
 
 /** How long a notice is displayed. An injected fault has healed by then, so the notice may be out of date. */
 const NOTICE_MS = 30_000;
+
+/** The URL parameters of a replay, which belong to one view. */
+export const NO_REPLAY = { scene: "", replay: "", ring: "", step: "" };
 
 class Page {
   readonly connection = new Connection();
@@ -99,7 +102,7 @@ class Page {
     const { node, replacedAt } = this.lost;
     if (replacedAt === undefined) return `The connection to ${node} was lost. Looking for another node …`;
     const holds = node !== this.hello?.node && this.missing.includes(node) && this.now - replacedAt < NOTICE_MS;
-    return holds ? `${node}, which served this page, is unreachable. Switched to ${this.hello?.node}.` : "";
+    return holds ? `The connection to ${node}, which served this page, was lost. Switched to ${this.hello?.node}.` : "";
   });
 
   constructor() {
@@ -132,10 +135,8 @@ class Page {
           this.freshness.reached(line, performance.now());
         }
       },
-      lost: (node, health) => {
-        this.recording.ended(node, health);
-        hasNews = true;
-        this.freshness.lost(node, health, performance.now());
+      lost: (node) => {
+        this.freshness.lost(node, performance.now());
         this.lost = { node };
       },
       needsPassword: () => (this.needsPassword = true),
@@ -217,19 +218,28 @@ class Page {
   /** Returns the current URL with some parameters changed. Empty parameters are omitted. */
   link(changes: Record<string, string>, view = this.view): string {
     const query = new URLSearchParams(this.query);
-    Object.entries(changes).forEach(([name, value]) => (value ? query.set(name, value) : query.delete(name)));
+    Object.entries({ ...(view !== this.view && NO_REPLAY), ...changes }).forEach(([name, value]) => (value ? query.set(name, value) : query.delete(name)));
     return `#/${view}${query.size ? `?${query}` : ""}`;
   }
 
-  go(changes: Record<string, string>, view = this.view) {
-    this.hash = this.link(changes, view);
-    history.replaceState(null, "", this.hash);
+  /** Changes the URL within the current entry of the browser's history. */
+  go(changes: Record<string, string>) {
+    this.hash = this.link(changes);
+    history.replaceState(history.state, "", this.hash);
+  }
+
+  /** Follows a link, so that Back returns to the current URL. */
+  visit(link: string) {
+    location.hash = link;
+    this.hash = location.hash;
   }
 
   /** Shows the state after the trace line at `index`, or the live state if there is no index. */
   seek(index?: number) {
     const place = index === undefined ? undefined : this.timeline().place(index);
-    this.go({ t: place ? `${place.t}` : "", n: place?.nth ? `${place.nth}` : "" });
+    const changes = { t: place ? `${place.t}` : "", n: place?.nth ? `${place.nth}` : "" };
+    if (this.isLive && place) this.visit(this.link(changes));
+    else this.go(changes);
   }
 
   step(by: 1 | -1, wanted = (line: Line) => line.notable || this.param("all") !== "") {
@@ -247,12 +257,18 @@ class Page {
   act(path: string, body: Record<string, string>, node = ""): Promise<Outcome> {
     return this.connection.post(path, body, node).then(
       (text) => ({ text, isError: false }),
-      (error: Error) => ({ text: error.message, isError: true }),
+      (error: Rejection) => ({ text: error.message, isError: true, current: error.current }),
     );
+  }
+
+  /** Sends a write to the node that a read would use now, which need not be the node that sent the displayed data. */
+  async write(path: string, body: Record<string, string>, source: string | undefined): Promise<Outcome> {
+    return this.act(path, body, await this.connection.reachable(source));
   }
 
   /** Injects a fault. A node is not asked to stop itself, because it could not respond. */
   async fault(fault: string, node = "", { to = "", seconds = "" } = {}) {
+    if (this.pendingFaults.some((each) => each.fault === fault && each.node === node && each.to === to)) return;
     const others = Object.keys(this.hello?.nodes ?? {}).filter((each) => each !== node);
     // A node that has just restarted is slow to inject its first fault.
     const lastFault = (name: string) => this.local?.faults?.findLastIndex((each) => each.node === name && stopsNode(each.fault)) ?? -1;
@@ -280,6 +296,7 @@ class Page {
 export interface Outcome {
   text: string;
   isError: boolean;
+  current?: Current;
 }
 
 /** The progress and the outcome of a control's latest request. `Message` displays it. */

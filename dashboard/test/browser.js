@@ -9,7 +9,9 @@ import { dataStories, demoEvents, demoKeysAndCache } from "./data.js";
 import { closeAll, inspect, offences, open, report, row, rows, trimaran, until } from "./harness.js";
 import { demoHealth, healthStories, manualPagesExist, realLinkFault, realManual } from "./health.js";
 import { largeCluster } from "./large.js";
+import { pageStories } from "./page.js";
 import { replays } from "./replay.js";
+import { realEditors, writeStories } from "./writes.js";
 import { stories } from "./truthful.js";
 
 const isLong = process.argv.includes("--long");
@@ -122,7 +124,7 @@ async function killServingLeader(page, leader) {
   await page.click('button:has-text("Kill the leader")');
   await Promise.all([
     shows(page, "#faults .outcome", `kill ${leader}`),
-    shows(page, ".gone", `${leader}, which served this page, is unreachable. Switched to`),
+    shows(page, ".gone", `${leader}, which served this page, was lost. Switched to`),
   ]);
   await shows(page, `button[data-node="${leader}"]`, "killed · ");
   await row(page, "Key-value store", ([node, role]) => node === leader && role === "dead");
@@ -139,7 +141,15 @@ async function sharedMoment(page, url) {
   await page.keyboard.press("ArrowLeft");
   writeFileSync(`${scratch}/trace.ndjson`, await (await fetch(`${url}api/trace`)).text());
   await check("a link rebuilds a moment", () => sameAt(page.url(), page));
-  await check("so does a file", async () => {
+  await check("trace open reads a saved page", async () => {
+    const [download] = await Promise.all([page.waitForEvent("download"), page.click('button:text-is("Save")')]);
+    await download.saveAs(`${scratch}/saved.html`);
+    const viewer = await open((await trimaran("trace", "open", `${scratch}/saved.html`).said(/http:\S+/))[0]);
+    await viewer.click("text=wins term");
+    await shows(viewer, '[aria-label="Steps"]', "becomes the leader");
+    await viewer.close();
+  });
+  await check("a trace file rebuilds the moment too", async () => {
     const [viewer] = await trimaran("trace", "open", scratch).said(/http:[^#]+/);
     await sameAt(viewer + new URL(page.url()).hash, page);
   });
@@ -165,6 +175,7 @@ async function live() {
   let page = await open(first);
   await check("the page shows a leader", () => leaderIn(page, "Key-value store"));
   await check("keys and cache, with text that looks like markup", () => demoKeysAndCache(page));
+  await check("two editors of one real key and entry", () => realEditors(first));
   await check("events, the same", () => demoEvents(page));
 
   await page.keyboard.press("1");
@@ -195,6 +206,7 @@ async function live() {
   await check("a cut is seen", () => row(page, "Key-value store", (cells) => cells[0] === cut && /cut to/.test(cells[5])));
   await leaderIn(page, "Key-value store", cut);
   await check("its node shows the majority's view", () => fromTheMinority(urlOf(cut), cut));
+  await check("ring lookup warns on the partitioned node", () => lookupInMinority(cut, directory));
   await furtherFaults(page, { cut, directory, urlOf });
 
   demo.child.kill("SIGINT");
@@ -204,6 +216,12 @@ async function live() {
     const socket = connect(new URL(urlOf(node)).port, "127.0.0.1");
     await new Promise((gone, runs) => socket.on("error", gone).on("connect", () => runs(`${node} runs on`)));
   }
+}
+
+async function lookupInMinority(cut, directory) {
+  const run = (...words) => spawnSync(process.env.TRIMARAN, ["ring", ...words], { encoding: "utf8" });
+  const [, address] = run("show", "--dir", directory).stdout.match(new RegExp(`^${cut} .*?(127[\\d.:]+)`, "m"));
+  await until("a warning", () => /out of date, because n\d reaches only 1 of 3 voters/.test(run("lookup", "k", "--endpoints", address).stderr));
 }
 
 async function furtherFaults(page, { cut, directory, urlOf }) {
@@ -277,6 +295,7 @@ try {
   for (const [what, replay] of replays) await check(what, replay);
   await check("the help names existing manual pages", manualPagesExist);
   for (const [what, story] of dataStories) await check(what, story);
+  for (const [what, story] of [...writeStories, ...pageStories]) await check(what, story);
   if (isLong) {
     await live();
     await check("the trace of a bug hunt", hunt);

@@ -7,15 +7,15 @@ const MARKUP = `<img src=x onerror="alert(1)"><b>&amp;`;
 const ORDER = `{"id":9007199254740993,"price":1.10,"tags":[],"note":"a,\\"b"}`;
 const TIME = Date.UTC(2026, 0, 2, 12);
 
-const text = (text) => ({ size: text.length, truncated: false, text });
-const shows = (page, part, selector = "main") => until(part, async () => (await page.innerText(selector)).includes(part));
-const press = (page, name) => page.getByRole("button", { name, exact: true }).first().press("Enter");
-const follow = (page, name) => page.getByRole("link", { name }).first().press("Enter");
-const go = (page, hash) => page.evaluate((hash) => (location.hash = hash), `#/${hash}`);
-const firstIs = (page, table, cell) => until(`${cell} first in ${table}`, async () => (await rows(page, table))[0]?.[0] === cell);
+export const text = (text) => ({ size: text.length, truncated: false, text });
+export const shows = (page, part, selector = "main") => until(part, async () => (await page.innerText(selector)).includes(part));
+export const press = (page, name) => page.getByRole("button", { name, exact: true }).first().press("Enter");
+export const follow = (page, name) => page.getByRole("link", { name }).first().press("Enter");
+export const go = (page, hash) => page.evaluate((hash) => (location.hash = hash), `#/${hash}`);
+export const firstIs = (page, table, cell) => until(`${cell} first in ${table}`, async () => (await rows(page, table))[0]?.[0] === cell);
 
 /** Gives every node these answers, and returns the list that collects the writes. */
-function withData(cluster) {
+export function withData(cluster) {
   const writes = [];
   const write = (route) => (body) => (writes.push({ route, ...body }), body.key === "taken" ? { error: "this key already exists" } : { said: "Done." });
   const key = (key, value) => ({ key, revision: "7", created: "3", version: 2, value });
@@ -32,7 +32,7 @@ function withData(cluster) {
     { key: "ranking", type: "zset", length: 1, items: [{ index: 0, value: text("ada"), score: "1.5" }] },
     { key: "log", type: "stream", length: 1, items: [{ id: `${TIME}-0`, fields: [{ field: "f", value: text("v") }], fieldCount: 1 }] },
     { key: "blob", type: "string", length: 900_000, value: { size: 900_000, truncated: true, text: "start" } },
-  ].map((entry) => ({ ttlMs: -1, memoryBytes: 120, next: "", place: ["slot", 9, "vnode", 0, "primary", "n2", "in-sync", ["n2", "n3"]], ...entry }));
+  ].map((entry) => ({ ttlMs: -1, memoryBytes: 120, next: "", seen: "v1", place: ["slot", 9, "vnode", 0, "primary", "n2", "in-sync", ["n2", "n3"]], ...entry }));
   const event = (position, type, cause) => {
     return { position, type, cause, stream: "order-1", revision: `${position}`, id: `id${position}`, createdMs: TIME, tags: [], data: text(ORDER), metadata: text("") };
   };
@@ -123,8 +123,8 @@ async function writeAndDelete(page, writes) {
   await inspect(page, "data-form");
   await page.keyboard.press("Escape");
   assert.deepEqual(writes, [
-    { route: "key", key: "bin\\xff", value: "00 ff 41", encoding: "hex", revision: "7" },
-    { route: "key/delete", key: "bin\\xff" },
+    { route: "key", key: "bin\\xff", value: "00 ff 41", encoding: "hex", seen: "7" },
+    { route: "key/delete", key: "bin\\xff", seen: "7" },
     { route: "key", key: "taken", value: "", encoding: "text", ttlSeconds: "7200" },
   ]);
 }
@@ -138,6 +138,7 @@ async function cacheTypes(page) {
     await row(page, "Elements", (found) => cells.test(found.join()));
   }
   assert.equal(await page.locator("main img, main b").count(), 0);
+  assert.match(await page.innerText("#detail"), /Primary\s+n2\s+In-sync replicas\s+n3/);
   await follow(page, "blob");
   await shows(page, "Only the beginning of this value is shown.", "#detail");
   assert.equal(await page.getByRole("button", { name: "Edit" }).count(), 0, "saving would truncate the value");
@@ -157,9 +158,9 @@ async function cacheWrites(page, writes) {
   }
   const common = { key: "ranking", db: "3" };
   assert.deepEqual(writes, [
-    { route: "entry", ...common, type: "zset", score: "2", value: "bob", encoding: "text" },
+    { route: "entry", ...common, type: "zset", score: "2", value: "bob", encoding: "text", seen: "" },
     { route: "entry/expire", ...common },
-    { route: "entry/delete", ...common },
+    { route: "entry/delete", ...common, seen: "v1" },
   ]);
 }
 
@@ -173,7 +174,7 @@ async function events(page, writes) {
   await press(page, "Delete stream");
   await page.press("dialog .danger", "Enter");
   await shows(page, "Done.");
-  assert.deepEqual(writes, [{ route: "stream/delete", stream: "order-1" }]);
+  assert.deepEqual(writes, [{ route: "stream/delete", stream: "order-1", seen: "1" }]);
 }
 
 async function phone(page) {
@@ -190,7 +191,7 @@ async function phone(page) {
 }
 
 /** Opens a form, fills its fields, sends it, and waits until it has closed. */
-async function send(page, form, fields, button) {
+export async function send(page, form, fields, button) {
   await press(page, form);
   for (const [name, value] of Object.entries(fields)) await page.fill(`dialog [name=${name}]`, value);
   await page.locator("dialog").getByRole("button", { name: button }).press("Enter");

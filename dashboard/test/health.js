@@ -99,17 +99,21 @@ async function outagesAndLayout(cluster, page) {
   const now = 1000 * Math.floor(Date.now() / 1000);
   const health = (node, agoMs, health) => ({ kind: "health", t: 1000 * (now - agoMs), node, health, links: "" });
   const kill = (node, agoMs) => ({ atMs: now - agoMs, fault: "kill", node, to: "", seconds: 5 });
-  cluster.history = [health("n1", 700_000, "silent"), health("n1", 20_000, "alive")];
+  cluster.history = [health("n1", 100_000, "silent"), health("n1", 50_000, "alive")];
+  // The samples of n1 show that only the dashboard was stalled this time.
+  cluster.history.push(health("n1", 30_000, "silent"), health("n1", 15_000, "alive"));
+  const usual = cluster.nodes.n1.load();
+  cluster.nodes.n1.load = (second) => (1000 * second >= now - 100_000 && 1000 * second < now - 60_000 ? {} : usual);
   cluster.history.push(health("n2", 40_000, "dead"), health("n2", 10_000, "alive"));
   cluster.local.faults.push(kill("n2", 40_000), kill("n3", 39_000));
   // No dashboard was open during the outage of n3, so only its samples show when it was back.
-  const since = (agoMs) => (second) => (1000 * second < now - agoMs ? {} : cluster.nodes.n1.load());
+  const since = (agoMs) => (second) => (1000 * second < now - agoMs ? {} : usual);
   [cluster.nodes.n2.load, cluster.nodes.n3.load] = [since(12_000), since(19_000)];
   await page.setViewportSize({ width: 390, height: 800 });
   await page.reload();
   await row(page, "Faults and elections", ([, text]) => text?.startsWith("n3 killed"));
   const listed = (await rows(page, "Faults and elections")).map(([, text]) => text);
-  assert.deepEqual(listed, ["n3 killed for 20 s", "n2 killed for 30 s", "n1 silent for 11 min"]);
+  assert.deepEqual(listed, ["n3 killed for 20 s", "n2 killed for 30 s", "no data from n1 for 40 s"]);
 
   const box = (selector) => page.locator(selector).boundingBox();
   const [upper, lower] = [await box('.labels :text("n2 killed")'), await box('.labels :text("n3 killed")')];
@@ -202,7 +206,13 @@ async function killButton(cluster, page) {
   for (const node of [n1, n2, n3]) Object.assign(node.state, { role: node === n2 ? "leader" : "follower", term: 3, leader: "n2" });
   await shows(page, "#leader", /Key-value store: n2 leads/);
   assert.deepEqual(await page.$$eval(".member.leader", (all) => all.map((each) => each.dataset.node)), ["n2"]);
-  n1.answers.fault = { error: "n2 is not running" };
+  let kills = 0;
+  n1.answers.fault = () => (++kills === 1 ? { said: "kill n2 for 30 s" } : { error: "n2 is not running" });
+  await button.dblclick();
+  await shows(page, "#faults .outcome", /kill n2 for 30 s/);
+  await until("the fault is no longer pending", async () => !/killing/.test(await page.innerText('button[data-node="n2"]')));
+  for (const key of ["5", "k", "h", "1"]) await page.keyboard.press(key);
+  assert.equal(kills, 1, "a double click, or a key in the Data view, has injected a fault");
   const [request] = await Promise.all([page.waitForRequest(/api\/fault/), button.click()]);
   assert.deepEqual(request.postDataJSON(), { fault: "kill", node: "n2", to: "", seconds: "" });
   await shows(page, ".dock", /Error: n2 is not running/);
@@ -306,6 +316,8 @@ export async function realManual(page) {
   const manual = await open(await page.locator('dialog a:text("Injecting faults")').first().evaluate((link) => link.href));
   await shows(manual, ":target", /^Injecting faults$/);
   await inspect(manual, "manual");
+  await manual.click("text=Contents of the manual");
+  await shows(manual, "h1", /^The Trimaran manual$/);
   await manual.close();
   await page.keyboard.press("Escape");
 }
@@ -314,6 +326,7 @@ export async function realLinkFault(page) {
   const links = (node, wanted) => row(page, "Key-value store", (cells) => cells[0] === node && cells[5] === wanted);
   await page.click('button[data-link="n2 n3"]');
   await page.click('button[data-fault="cut"]');
+  await shows(page, "#faults .outcome", /cut n2-n3 for/);
   await shows(page, 'button[data-link="n2 n3"]', /^cut · \d+:\d\d$/);
   await links("n2", "cut to n3");
   await links("n1", "");

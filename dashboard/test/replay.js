@@ -67,7 +67,7 @@ async function aRealFailoverIsNarrated() {
   const page = await view(FAILOVER);
   await page.click("text=wins term");
   assertInOrder(await sentences(page), [
-    /^The leader n\d (goes down|stops responding)/,
+    /^The leader n\d goes down/,
     /^The election timer of n\d runs out/,
     /^A majority would vote for n\d/,
     /votes for n\d, because/,

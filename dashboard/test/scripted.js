@@ -52,7 +52,7 @@ function* batch(cluster, isFirst) {
   yield { now, contacts };
 }
 
-function feed(cluster, response) {
+function feed(cluster, response, served) {
   const send = (lines) => response.write([...lines].map((line) => `data: ${JSON.stringify(line)}\n\n`).join(""));
   // The viewer of `trimaran trace open` sends the lines of a file, and nothing else.
   if (cluster.file) return send([{ kind: "hello", file: true, nodes: {} }, ...cluster.file]), response.end();
@@ -62,11 +62,13 @@ function feed(cluster, response) {
     if (announced === names.join()) return;
     announced = names.join();
     const nodes = Object.fromEntries(names.map((name) => [name, `/${name}`]));
-    send([{ kind: "hello", node: "n1", nodes, members: cluster.hasMembers, chaos: cluster.chaos, now: Date.now() }]);
+    send([{ kind: "hello", node: served, nodes, members: cluster.hasMembers, chaos: cluster.chaos, now: Date.now() }]);
   };
   hello();
   let isFirst = true;
   const timer = setInterval(() => {
+    if (cluster.nodes[served].refuses) return response.destroy();
+    if (cluster.stalled === served) return;
     hello();
     if (!cluster.hasData) return send([{}]);
     send(batch(cluster, isFirst));
@@ -77,13 +79,16 @@ function feed(cluster, response) {
 
 /**
  * Serves the page as n1. A route without an answer never responds, and one with an `error` fails. An answer may be a
- * function of the request's fields, and one named "POST route" applies only to writes.
+ * function of the request's fields, and one named "POST route" applies only to writes. With `isLost`, the
+ * connection closes during the response.
  */
 export async function serve(cluster) {
   const server = createServer(async (request, response) => {
     const path = request.url.split("?")[0];
     const [, node = "n1", route] = path.match(/^(?:\/(n\d))?\/api\/([\w/]+)/) ?? [];
-    if (route === "feed") return feed(cluster, response);
+    if (route && cluster.password && request.headers.authorization !== `Basic ${btoa(`:${cluster.password}`)}`) return response.writeHead(401).end("{}");
+    if (cluster.nodes?.[node].refuses) return response.destroy();
+    if (route === "feed") return feed(cluster, response, node);
     if (route) {
       const { answers } = cluster.nodes[node];
       let answer = answers[`${request.method} ${route}`] ?? answers[route];
@@ -91,10 +96,11 @@ export async function serve(cluster) {
         const query = Object.fromEntries(new URL(request.url, "http://n1").searchParams);
         answer = answer(request.method === "POST" ? await json(request) : query);
       }
-      if (answer) response.writeHead(answer.error ? 503 : 200).end(JSON.stringify(answer));
+      if (answer?.isLost) response.writeHead(200).write("{", () => response.destroy());
+      else if (answer) response.writeHead(answer.error ? 503 : 200).end(JSON.stringify(answer));
       return;
     }
-    const file = path === "/" ? "index.html" : path.slice(1);
+    const file = path === "/" ? "index.html" : path.split("/").at(-1);
     response.setHeader("Content-Type", TYPES[file.split(".")[1]]);
     response.end(readFileSync(new URL(`../page/${file}`, import.meta.url)));
   });

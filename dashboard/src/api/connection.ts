@@ -9,8 +9,22 @@ const FAULT_TIMEOUT_MS = 60_000;
 
 export interface Listener {
   received(line: FeedEvent): void;
-  lost(node: string, health: "unreachable" | "silent"): void;
+  lost(node: string): void;
   needsPassword(): void;
+}
+
+/** The data that a rejected write would have destroyed. `seen` is its version, which the write must send to replace it. */
+export interface Current {
+  seen: string;
+}
+
+export class Rejection extends Error {
+  constructor(
+    message: string,
+    readonly current?: Current,
+  ) {
+    super(message);
+  }
 }
 
 /** Converts a reply of alternating field names and values into an object. */
@@ -39,10 +53,10 @@ export class Connection {
         if (line.kind === "hello") [this.hello, node] = [line, line.node];
         listener.received(line);
       };
-      const end = await this.read(onLine).catch((error: Error) => error.name);
+      const end = await this.read(onLine).catch(() => undefined);
       if (end === 401) return listener.needsPassword();
       if (this.hello?.file) return;
-      if (node) listener.lost(node, end === "AbortError" ? "silent" : "unreachable");
+      if (node) listener.lost(node);
       else await new Promise((done) => setTimeout(done, 200));
       const names = Object.keys(this.hello?.nodes ?? {});
       if (node) turn = names.indexOf(node);
@@ -92,6 +106,13 @@ export class Connection {
     return [await this.call<T>(this.base + rest, {}), own];
   }
 
+  /** Returns the preferred node if the browser can reach it, and otherwise the empty string for the serving node. */
+  async reachable(preferred = ""): Promise<string> {
+    const url = preferred === this.hello?.node ? undefined : this.hello?.nodes[preferred];
+    const isUp = url && (await fetch(`${url}/icon.svg`, { signal: AbortSignal.timeout(SILENCE_TIMEOUT_MS) }).catch(() => undefined));
+    return isUp ? preferred : "";
+  }
+
   /** Sends a request to the named node, or by default to the serving node. */
   async post(path: string, body: Record<string, string>, node = ""): Promise<string> {
     const url = `${this.hello?.nodes[node] ?? this.base}/api/${path}`;
@@ -101,11 +122,12 @@ export class Connection {
 
   private async call<T>(url: string, request: RequestInit, timeoutMs = 15_000): Promise<T> {
     const signal = AbortSignal.timeout(timeoutMs);
-    const answer = await fetch(url, { ...request, headers: this.headers(), signal }).catch(() => {
-      throw new Error(`The node did not respond${request.body ? "; the outcome of the request is unknown" : ""}.`);
-    });
-    const body = await answer.json();
-    if (!answer.ok) throw new Error(body.error);
+    const fail = () => {
+      throw new Error(`The node did not respond${request.body ? ", so the outcome of the request is unknown" : ""}.`);
+    };
+    const answer = await fetch(url, { ...request, headers: this.headers(), signal }).catch(fail);
+    const body = await answer.json().catch(fail);
+    if (!answer.ok) throw new Rejection(body.error, body.current);
     return body;
   }
 }

@@ -48,9 +48,9 @@ export class Freshness {
     this.contacts.set(node, { health, askedAt: asked + this.offset, answeredAt });
   }
 
-  /** Records that the browser has lost its connection to a node. */
-  lost(node: string, health: string, now: number) {
-    this.contacts.set(node, { health, askedAt: now, answeredAt: this.contacts.get(node)?.answeredAt ?? -Infinity });
+  /** Records that the browser has lost its connection to a node, which says nothing about the node's health. */
+  lost(node: string, now: number) {
+    this.contacts.set(node, { health: "unknown", askedAt: now, answeredAt: this.contacts.get(node)?.answeredAt ?? -Infinity });
   }
 
   /** The age of the latest checkpoint. */

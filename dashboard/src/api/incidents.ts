@@ -1,5 +1,4 @@
 // The faults, outages and elections that the charts mark on their time axis.
-import { isSimulated } from "../trace/lines";
 import type { Timeline } from "../trace/timeline";
 import { FAULT_WORDS, periods, stopsNode, target } from "./faults";
 import type { LoggedFault } from "./feed";
@@ -45,36 +44,39 @@ export function elections(group: string, timeline: Timeline, sinceMs: number): E
   return [...byTerm.values()];
 }
 
-/** The return of a stopped node is noticed only while a dashboard is open, so its first sample can be much earlier. */
-function returnMs(noticedMs: number, sampledMs: number): number {
-  return noticedMs > sampledMs + ATTRIBUTION_MS ? sampledMs : noticedMs;
-}
+type Observation = Outage & { cause: "crash" | "silence" | "link" };
 
-/** Returns the periods in which a node did not respond or, if `withLinks` is set, reported a link fault. */
-function observed(timeline: Timeline, load: LoadHistory, withLinks: boolean): Outage[] {
-  const open = new Map<string, Outage & { hasCrashed: boolean }>();
-  const all: Outage[] = [];
+/** Returns what each health line says about the time until the node's next health line. */
+function observations(timeline: Timeline, withLinks: boolean): Observation[] {
+  const all: Observation[] = [];
+  const open = new Map<string, Observation>();
   for (const { node, health, links, t } of timeline.healths) {
-    // If the page loses a node before it has received any of its lines, the loss has no wall-clock time.
-    if (isSimulated(t)) continue;
-    const atMs = t / 1000;
+    const cause = ["dead", "starting"].includes(health) ? "crash" : ["alive", "removed"].includes(health) ? "link" : "silence";
+    const text = { crash: `${node} down`, silence: `no data from ${node}`, link: withLinks && links ? `${node} has a link fault` : "" }[cause];
     const earlier = open.get(node);
-    const isDown = !["alive", "removed"].includes(health);
-    if (!isDown && !(withLinks && links)) {
-      if (earlier) {
-        const stoppedMs = earlier.startMs + STOPPING_MS;
-        const sampledMs = load.firstSampleMs(node, stoppedMs);
-        earlier.endMs = earlier.hasCrashed && sampledMs > stoppedMs ? returnMs(atMs, sampledMs) : atMs;
-      }
-      open.delete(node);
-    } else if (!earlier) {
-      const text = `${node} ${isDown ? health : "has a link fault"}`;
-      const outage = { node, text, startMs: atMs, endMs: Infinity, hasCrashed: ["dead", "starting"].includes(health) };
-      open.set(node, outage);
-      all.push(outage);
-    }
+    if (earlier?.text === text) continue;
+    if (earlier) earlier.endMs = t / 1000;
+    open.delete(node);
+    if (!text) continue;
+    all.push({ node, text, startMs: t / 1000, endMs: Infinity, cause });
+    open.set(node, all.at(-1)!);
   }
   return all;
+}
+
+/**
+ * Returns the periods in which a node was down, sent no data or, if `withLinks` is set, reported a link fault. A request
+ * can also time out because the dashboard is busy, so the samples that the node sends later count for more.
+ */
+function observed(timeline: Timeline, load: LoadHistory, withLinks: boolean): Outage[] {
+  return observations(timeline, withLinks).flatMap((outage) => {
+    if (outage.cause === "link") return [outage];
+    // A node takes samples a little before it responds again.
+    const slackMs = outage.cause === "crash" ? STOPPING_MS : 0;
+    const sampledMs = load.firstSampleMs(outage.node, outage.startMs + slackMs);
+    const endMs = outage.endMs > sampledMs + slackMs ? sampledMs : outage.endMs;
+    return endMs > outage.startMs ? [{ ...outage, endMs }] : [];
+  });
 }
 
 /**
@@ -89,11 +91,11 @@ export function outages(log: LoggedFault[] | undefined, timeline: Timeline, load
     const outage = { node, text: `${target(period)} ${FAULT_WORDS[fault]}`, startMs: atMs, endMs };
     if (!stopsNode(fault)) return outage;
     const nextMs = all.slice(i + 1).find((later) => later.node === node && stopsNode(later.fault))?.atMs ?? Infinity;
-    const effects = seen.filter((each) => each.node === node && each.endMs > atMs && each.startMs < endMs + ATTRIBUTION_MS);
+    const effects = seen.filter((each) => each.node === node && each.endMs > atMs && each.startMs < Math.min(nextMs, endMs + ATTRIBUTION_MS));
     effects.filter((each) => each.startMs > atMs - ATTRIBUTION_MS).forEach((each) => unexplained.delete(each));
     const sampledMs = load.firstSampleMs(node, Math.max(endMs, atMs + STOPPING_MS));
     const noticedMs = effects.at(-1)?.endMs;
-    if (noticedMs) return { ...outage, endMs: Math.min(nextMs, returnMs(noticedMs, sampledMs)) };
+    if (noticedMs && noticedMs <= nextMs) return { ...outage, endMs: noticedMs };
     // A later kill, or a restart of the cluster, discards the samples that showed when the node was back.
     const wasStarting = fault !== "pause" && sampledMs < nextMs && load.covers(endMs);
     return wasStarting ? { ...outage, endMs: Math.max(endMs, sampledMs) } : outage;

@@ -6,7 +6,7 @@
   import EntryDetail, { lengthOf, TYPES, type Entry } from "./EntryDetail.svelte";
   import { preview, remaining } from "./format";
   import KeyField from "./KeyField.svelte";
-  import { openLink } from "./links";
+  import { dataLink, openLink } from "./links";
   import { Paged, type Listing } from "./paged.svelte";
   import Prompt from "./Prompt.svelte";
   import Rows, { type Column } from "./Rows.svelte";
@@ -26,6 +26,14 @@
   });
   let type = $state("string");
 
+  /** Searches for a new key, unless the list has all keys. */
+  function showCreated({ key }: Record<string, string>) {
+    const isComplete = !isSearch && !page.param("cursor") && !list.value?.next;
+    const pattern = key.replaceAll(/\\x[0-9a-f]{2}|[*[\\]/gi, "?");
+    page.visit(isComplete ? openLink(key) : dataLink({ store: "cache", db, pattern, open: key }));
+    list.reload();
+  }
+
   const columns: Column<Entry>[] = [
     { name: "key", kind: "data", text: (e) => e.key + (e.keyTooLong ? "…" : ""), href: (e) => (e.keyTooLong ? undefined : openLink(e.key)) },
     { name: "type", kind: "badge", width: 6, text: (e) => e.type },
@@ -44,8 +52,8 @@
       button="Create"
       kind="primary"
       {result}
-      submit={(values) => page.act("data/entry", { ...values, db, create: "1" }, list.node)}
-      done={({ key }) => (list.reload(), (location.hash = openLink(key)))}
+      submit={(values) => page.write("data/entry", { ...values, db, create: "1" }, cacheSource())}
+      done={showCreated}
     >
       <KeyField />
       <label>

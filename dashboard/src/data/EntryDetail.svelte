@@ -46,6 +46,8 @@
   interface Element {
     value: Value;
     field?: string;
+    /** The version of a field of a hash. */
+    seen?: string;
     ttlMs?: number;
     index?: number;
     score?: string;
@@ -59,7 +61,7 @@
 
   const { key, db, changed }: { key: string; db: string; changed: () => void } = $props();
 
-  const found = new Paged<Entry & Listing<Element> & { place?: Reply; distinct?: number }>("data/entry", {
+  const found = new Paged<Entry & Listing<Element> & { place?: Reply; distinct?: number; seen: string }>("data/entry", {
     query: () => ({ key, db, cursor: page.param("part") }),
     source: cacheSource,
     everyMs: () => 2_000,
@@ -68,14 +70,14 @@
   const entry = $derived(found.value?.type === "none" ? undefined : found.value);
   const type = $derived(entry?.type ?? "string");
   /** The entry as it was when the form opened. */
-  let edited = $state.raw<Entry>();
+  let edited = $state.raw<typeof entry>();
 
   const facts = $derived.by((): Fact[] => {
     const place = fields(found.value?.place ?? []);
     const location: Fact[] = [
       ["Ring", `slot ${place.slot}, shard ${place.vnode}`, page.link({ locate: page.param("open"), vnode: "" }, "cache")],
       ["Primary", `${place.primary}`],
-      ["In-sync replicas", [place["in-sync"]].flat().join(", ")],
+      ["In-sync replicas", [place["in-sync"]].flat().filter((node) => node !== place.primary).join(", ") || "none"],
     ];
     const own: Fact[] = entry
       ? [
@@ -118,7 +120,14 @@
     return byType[type] ?? [];
   });
 
-  const send = (path: string, values: Record<string, string>) => page.act(path, { ...values, key, db }, found.node);
+  const send = (path: string, values: Record<string, string>) => page.write(path, { ...values, key, db }, cacheSource());
+
+  /** An element of a hash or a sorted set replaces only the element with its name. */
+  function write(values: Record<string, string>) {
+    const { type = "", items, seen } = edited!;
+    const element = items?.find(({ field }) => field === values.field)?.seen ?? "";
+    return send("data/entry", { seen: type === "hash" || type === "zset" ? element : seen, ...values, type });
+  }
 
   function done() {
     found.reload();
@@ -137,7 +146,7 @@
         isHidden={!entry || entry.value?.truncated}
         {result}
         onopen={() => (edited = entry)}
-        submit={(values) => send("data/entry", { ...values, type: edited!.type! })}
+        submit={write}
         {done}
       >
         <ElementFields type={edited!.type!} initial={edited!.value} />
@@ -147,8 +156,18 @@
         <TtlField />
         <p class="faint">Leave the TTL empty for a key that never expires.</p>
       </Prompt>
-      <Prompt label="Delete" title="Delete this cache entry?" button="Delete entry" kind="danger" isHidden={!entry} {result} submit={() => send("data/entry/delete", {})} {done}>
-        <p>The key <code>{key}</code>{entry?.length ? ` and its ${lengthOf(entry)}` : ""} will be deleted. The cache keeps no history, so this cannot be undone.</p>
+      <Prompt
+        label="Delete"
+        title="Delete this cache entry?"
+        button="Delete entry"
+        kind="danger"
+        isHidden={!entry}
+        {result}
+        onopen={() => (edited = entry)}
+        submit={(values) => send("data/entry/delete", { seen: edited!.seen, ...values })}
+        {done}
+      >
+        <p>The key <code>{key}</code>{edited?.length ? ` and its ${lengthOf(edited)}` : ""} will be deleted. The cache keeps no history, so this cannot be undone.</p>
       </Prompt>
     </div>
     <Message of={result} />

@@ -38,6 +38,19 @@
   });
   const stream = $derived(list.value?.stream);
 
+  /** The stream's last revision when the form for its deletion opened. */
+  let seen = $state("");
+
+  /** The node derives an event's ID from this number, so it changes only after an append is known to have succeeded. */
+  const newForm = () => crypto.getRandomValues(new Uint32Array(4)).join();
+  let form = newForm();
+
+  function showAppended({ stream }: Record<string, string>) {
+    form = newForm();
+    page.visit(streamLink(stream));
+    list.reload();
+  }
+
   function retention({ maxCount, maxAgeSeconds, truncateBefore }: Stream): string {
     const limits = [
       maxCount && `the last ${count(maxCount)} events`,
@@ -83,10 +96,11 @@
         kind="danger"
         isHidden={stream?.state !== "live"}
         {result}
-        submit={() => page.act("data/stream/delete", { stream: name }, list.node)}
+        onopen={() => (seen = stream!.revision)}
+        submit={(values) => page.write("data/stream/delete", { seen, ...values, stream: name }, page.sourceFor("events"))}
         done={() => list.reload()}
       >
-        <p>Readers of <code>{name}</code> will find no events, and a later scavenge removes the events from disk. Until then they remain in the list of all events.</p>
+        <p>Readers of <code>{name}</code>, whose last revision is {seen}, will find no events, and a later scavenge removes the events from disk. Until then they remain in the list of all events.</p>
         <p>This is a soft delete: appending to the stream starts it again at its next revision.</p>
       </Prompt>
       <Prompt
@@ -95,8 +109,8 @@
         button="Append"
         kind="primary"
         {result}
-        submit={(values) => page.act("events", values, list.node)}
-        done={({ stream }) => (list.reload(), (location.hash = streamLink(stream)))}
+        submit={(values) => page.write("events", { ...values, form }, page.sourceFor("events"))}
+        done={showAppended}
       >
         <label>Stream <input name="stream" required defaultValue={stream?.name ?? ""} autocapitalize="off" /></label>
         <label>Event type <input name="type" required autocapitalize="off" /></label>

@@ -43,7 +43,7 @@
   const result = new Action();
   const shown = $derived(found.value?.shown);
   const isCurrent = $derived(found.value?.isLatest && shown?.value !== undefined);
-  /** The revision that the open form edits. The node rejects the edit if the key has changed since. */
+  /** The revision that the open form edits or deletes. The node rejects the request if the key has changed since. */
   let edited = $state.raw<Version>();
 
   const facts = $derived.by((): Fact[] => {
@@ -66,6 +66,8 @@
     { name: "size", kind: "number", width: 5.5, minor: 1, text: (v) => v.value && bytes(v.value.size) },
   ];
 
+  const send = (path: string, values: Record<string, string>) => page.write(path, { seen: edited!.revision, ...values, key }, page.sourceFor("kv"));
+
   function done() {
     page.go({ rev: "", part: "" });
     found.reload();
@@ -84,11 +86,11 @@
         isHidden={!isCurrent || shown?.value?.truncated}
         {result}
         onopen={() => (edited = shown)}
-        submit={(values) => page.act("data/key", { ...values, key, revision: edited!.revision }, found.node)}
+        submit={(values) => send("data/key", values)}
         {done}
       >
         <ValueField initial={edited?.value} />
-        <p class="faint">The value is saved only if the key is still at revision {edited?.revision}.{edited?.lease ? " The key keeps its lease." : ""}</p>
+        {#if edited?.lease}<p class="faint">The key keeps its lease.</p>{/if}
       </Prompt>
       <Prompt
         label="Delete"
@@ -97,7 +99,8 @@
         kind="danger"
         isHidden={!isCurrent}
         {result}
-        submit={() => page.act("data/key/delete", { key }, found.node)}
+        onopen={() => (edited = shown)}
+        submit={(values) => send("data/key/delete", values)}
         {done}
       >
         <p>The key <code>{key}</code> will be deleted for all clients. Its earlier values stay in the history until the store is compacted.</p>

@@ -5,7 +5,7 @@
   import { preview, remaining } from "./format";
   import KeyDetail, { type LockPlace, type Version } from "./KeyDetail.svelte";
   import KeyField from "./KeyField.svelte";
-  import { openLink } from "./links";
+  import { dataLink, openLink } from "./links";
   import { Paged, type Listing } from "./paged.svelte";
   import Prompt from "./Prompt.svelte";
   import Rows, { type Column } from "./Rows.svelte";
@@ -24,6 +24,13 @@
     source: () => page.sourceFor("kv"),
     everyMs: () => (page.param("contains") ? 0 : 1_000),
   });
+
+  /** Searches for a new key, unless the list has all keys. */
+  function showCreated({ key }: Record<string, string>) {
+    const isComplete = !isSearch && !page.param("cursor") && !list.value?.next;
+    page.visit(isComplete ? openLink(key) : dataLink({ store: "kv", starts: key, open: key }));
+    list.reload();
+  }
 
   function valueText({ value, lock }: Key): string {
     if (!lock) return preview(value!);
@@ -49,8 +56,8 @@
       button="Create"
       kind="primary"
       {result}
-      submit={(values) => page.act("data/key", values, list.node)}
-      done={({ key }) => (list.reload(), (location.hash = openLink(key)))}
+      submit={(values) => page.write("data/key", values, page.sourceFor("kv"))}
+      done={showCreated}
     >
       <KeyField initial={page.param("starts")} />
       <ValueField />

@@ -1,8 +1,11 @@
-<!-- A modal form that sends one request. It shows an error next to its button, and closes after a success. -->
+<!-- A modal form that sends one request. It shows an error next to its button, and closes after a success.
+  The request names the version of the data that the user has seen: at first the page's, and after a conflict the node's. -->
 <script lang="ts">
   import type { Snippet } from "svelte";
   import { Action, type Outcome } from "../page.svelte";
+  import type { Current } from "../api/connection";
   import Message from "../parts/Message.svelte";
+  import Conflict from "./Conflict.svelte";
 
   interface Props {
     /** The text of the button that opens the form. */
@@ -24,12 +27,23 @@
   const id = $props.id();
   const action = new Action();
   let isOpen = $state(false);
+  let conflict = $state.raw<Current>();
   let dialog = $state<HTMLDialogElement>();
 
   function open() {
     onopen?.();
     action.track();
-    isOpen = true;
+    [isOpen, conflict] = [true, undefined];
+  }
+
+  /** The second click would confirm a conflict that the user has not read. */
+  function ignoreDoubleClick(event: MouseEvent) {
+    if (event.detail > 1) event.preventDefault();
+  }
+
+  /** A conflict concerns one key or field. */
+  function forgetOtherName({ target }: Event) {
+    if (/^(key|field)$/.test((target as HTMLInputElement).name)) conflict = undefined;
   }
 
   async function onsubmit(event: SubmitEvent) {
@@ -37,8 +51,9 @@
     if (action.isPending) return;
     const { ttl, unit, ...values } = Object.fromEntries(new FormData(event.target as HTMLFormElement)) as Record<string, string>;
     if (ttl) values.ttlSeconds = `${Number(ttl) * Number(unit)}`;
-    const request = submit(values);
+    const request = submit(conflict ? { ...values, seen: conflict.seen } : values);
     const outcome = await action.track(request);
+    conflict = outcome?.current ?? conflict;
     // The user may have closed the form while waiting, and still has to learn the outcome.
     if (!outcome?.isError || !isOpen) result.track(request);
     if (outcome?.isError) return;
@@ -51,12 +66,13 @@
 {#if isOpen}
   <dialog bind:this={dialog} aria-labelledby={id} onclose={() => (isOpen = false)} {@attach (dialog) => dialog.showModal()}>
     <h2 {id}>{title}</h2>
-    <form {onsubmit} aria-label={button}>
+    <form {onsubmit} oninput={forgetOtherName} aria-label={button}>
       {@render children()}
       <div class="end"><Message of={action} /></div>
+      {#if conflict}<Conflict current={conflict} {button} />{/if}
       <div class="end row">
         <button type="button" onclick={() => dialog?.close()}>Cancel</button>
-        <button class={kind ?? "primary"}>{button}</button>
+        <button class={kind ?? "primary"} onclick={ignoreDoubleClick}>{button}</button>
       </div>
     </form>
   </dialog>
@@ -65,7 +81,7 @@
 <style>
   form { gap: 12px; margin-bottom: 0; }
   form > :global(label) { flex: 1 1 9em; }
-  form > :global(:is(p, .full)), .end { flex-basis: 100%; margin: 0; overflow-wrap: anywhere; }
+  form > :global(:is(p, .full)), .end { flex-basis: 100%; min-width: 0; margin: 0; overflow-wrap: anywhere; }
   form :global(:is(input, select, textarea)) { width: 100%; }
   form :global(textarea) { font-family: var(--mono); resize: vertical; }
   form :global(p.faint) { font-size: 13px; }

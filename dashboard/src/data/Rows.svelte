@@ -15,7 +15,7 @@
 
 <script lang="ts" generics="T">
   import { page } from "../page.svelte";
-  import type { Listing, Paged } from "./paged.svelte";
+  import type { Listing, Loaded, Paged } from "./paged.svelte";
 
   interface Props {
     name: string;
@@ -32,25 +32,21 @@
   const { name, of, columns, empty, param = "cursor", isSelected, isFeed }: Props = $props();
 
   let width = $state(1000);
-  let held = $state.raw<Listing<T>>();
-  /** Maps the cursor of each visited page to the cursor of the page before it. */
-  const previous: Record<string, string | undefined> = $state({});
+  let held = $state.raw<Loaded<Listing<T>>>();
 
   const cursor = $derived(page.param(param));
-  const shown = $derived(held ?? of.value);
+  const frozen = $derived(held && held.at >= of.outdatedAt ? held : undefined);
+  const shown = $derived(frozen?.value ?? of.value);
   const visible = $derived(columns.filter(({ minor = 0 }) => width >= [0, 460, 800][minor]));
   const next = $derived(of.isSearching ? "" : shown?.next);
   const to = (cursor: string) => page.link({ [param]: cursor });
-  const hold = () => (held = isFeed && of.isLive ? shown : undefined);
+  const hold = () => (held = isFeed && of.isLive ? (frozen ?? of.latest) : undefined);
   const release = () => (held = undefined);
-
-  $effect(() => {
-    if (!of.value) release();
-  });
 </script>
 
 <div bind:clientWidth={width}>
-  <table aria-label={name} onpointerenter={hold} onpointerleave={release} onfocusin={hold} onfocusout={release}>
+  {#if isFeed && of.isLive}<p class="paused faint">{frozen ? "Paused while you point at the list" : ""}</p>{/if}
+  <table aria-label={name} onpointermove={hold} onpointerleave={release} onfocusin={hold} onfocusout={release}>
     <thead>
       <tr>
         {#each visible as { name, width, kind } (name)}
@@ -83,13 +79,13 @@
 {#if shown && of.isSearching}<p class="loading">Searching …</p>{/if}
 {#if shown && of.isIncomplete}<p class="callout warn">Only a part of the data has been searched so far.</p>{/if}
 {#if cursor || next}
-  {const back = $derived(previous[cursor])}
+  {const back = $derived(of.previous)}
   <nav class="row" aria-label="Pages of {name}">
     {#if cursor}<a href={to("")}>« {isFeed ? "Newest" : "First"}</a>{/if}
     {#if back}<a href={to(back)}>‹ {isFeed ? "Newer" : "Previous"}</a>{/if}
-    <span class="faint">{held ? "Paused while you point at the list" : ""}</span>
+    <span></span>
     {#if next}
-      <a href={to(next)} onclick={() => (previous[next] = cursor)}>
+      <a href={to(next)} onclick={() => of.rememberPathTo(next)}>
         {of.isIncomplete ? "Continue searching" : isFeed ? "Older" : "Next"} ›
       </a>
     {/if}
@@ -105,17 +101,15 @@
   td a:hover { text-decoration: underline; }
   .data, .wrapped { font-family: var(--mono); font-size: 12.5px; line-height: 21px; }
   .data > * { white-space: pre; }
+  /* Long keys often differ in only a few characters. */
+  .data > a { white-space: pre-wrap; overflow-wrap: anywhere; }
   .wrapped > * { display: block; white-space: pre-wrap; overflow-wrap: anywhere; }
   .number { text-align: right; }
   .empty { padding: 32px 12px; white-space: normal; }
   tbody tr:has(a):hover { background: var(--ground); }
   tbody tr.selected, tbody tr.selected:hover { background: var(--link-soft); }
   nav { padding-top: 10px; border-top: 1px solid var(--line); }
-  nav span { flex: 1; font-size: 12px; text-align: center; }
+  nav span { flex: 1; }
+  .paused { height: 18px; margin: 0; font-size: 12px; text-align: right; }
   nav a { padding: 4px 12px; border: 1px solid var(--line); border-radius: 6px; text-decoration: none; }
-
-  /* Keys often differ only at their ends. */
-  @media (max-width: 600px) {
-    .data > a { white-space: pre-wrap; overflow-wrap: anywhere; }
-  }
 </style>

@@ -41,9 +41,17 @@ export function jsonTokens(text: string): Token[] | undefined {
 }
 
 /** Returns two hexadecimal digits for each byte of a value. */
-export function hexPairs({ text, hex }: Value): string[] {
+export function hexPairs({ text, hex }: Pick<Value, "text" | "hex">): string[] {
   if (hex !== undefined) return hex.match(/../g) ?? [];
   return [...new TextEncoder().encode(text)].map((byte) => byte.toString(16).padStart(2, "0"));
+}
+
+/** Returns the text of bytes in hexadecimal, or undefined unless a text area would preserve it. */
+export function textOf(hex: string): string | undefined {
+  const digits = hex.replaceAll(/\s/g, "").toLowerCase();
+  const bytes = Uint8Array.from(hexPairs({ hex: digits }), (pair) => parseInt(pair, 16));
+  const text = new TextDecoder("utf-8", { ignoreBOM: true }).decode(bytes);
+  return hexPairs({ text }).join("") === digits && !/[^\P{Cc}\t\n]/u.test(text) ? text : undefined;
 }
 
 /** Returns lines of an offset, `width` bytes in hexadecimal, and their printable ASCII characters. */

@@ -8,7 +8,6 @@ const MIN_ITEMS = 20;
 /** After this many requests the user decides whether to search further. */
 const MAX_REQUESTS = 100;
 const RETRY_MS = 2_000;
-const NO_ROUTE = "not found on this node";
 
 export interface Listing<T> {
   items?: T[];
@@ -25,8 +24,17 @@ interface Options {
   everyMs: () => number;
 }
 
+export interface Loaded<T> {
+  value: T;
+  node: string;
+  /** When the request was sent. */
+  at: number;
+}
+
 export class Paged<T extends Listing<unknown>> implements Answer<T> {
-  private latest = $state.raw<{ value: T; node: string; at: number }>();
+  latest = $state.raw<Loaded<T>>();
+  /** When the data was last known to be out of date, because the query has changed or the user has written. */
+  outdatedAt = $state(0);
   private reloads = $state(0);
   private intervalMs = $state(0);
   error = $state("");
@@ -40,11 +48,15 @@ export class Paged<T extends Listing<unknown>> implements Answer<T> {
   readonly isLive = $derived(this.intervalMs > 0);
   readonly isStale = $derived(this.error !== "" || (this.isLive && this.ageMs > this.intervalMs + STALE_MS));
 
-  constructor(path: string, options: Options) {
+  constructor(
+    private path: string,
+    private options: Options,
+  ) {
     const wanted = $derived(page.hello ? JSON.stringify(options.query()) : "");
     let previous = "";
     $effect(() => {
       void this.reloads;
+      this.outdatedAt = performance.now();
       if (wanted !== previous) [this.latest, this.error, previous] = [undefined, "", wanted];
       const [query, stop] = [wanted, new AbortController()];
       if (query) untrack(() => this.follow(path, JSON.parse(query), options, stop.signal));
@@ -56,6 +68,19 @@ export class Paged<T extends Listing<unknown>> implements Answer<T> {
     this.reloads++;
   }
 
+  /** The cursor of the page before this one, if the user has come from there. It survives a reload. */
+  get previous(): string | null {
+    return sessionStorage.getItem(this.keyOf(this.options.query().cursor));
+  }
+
+  rememberPathTo(next: string) {
+    sessionStorage.setItem(this.keyOf(next), this.options.query().cursor);
+  }
+
+  private keyOf(cursor: string): string {
+    return `${this.path} ${JSON.stringify({ ...this.options.query(), cursor })}`;
+  }
+
   private async follow(path: string, query: Record<string, string>, options: Options, signal: AbortSignal) {
     while (!signal.aborted) {
       try {
@@ -65,9 +90,8 @@ export class Paged<T extends Listing<unknown>> implements Answer<T> {
         if (!this.intervalMs) return;
       } catch (error) {
         if (signal.aborted) return;
-        const { message } = error as Error;
         this.isSearching = false;
-        this.error = message === NO_ROUTE ? "This node does not run this store." : message;
+        this.error = (error as Error).message;
       }
       await new Promise((done) => setTimeout(done, this.error ? RETRY_MS : this.intervalMs));
     }

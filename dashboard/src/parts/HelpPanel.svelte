@@ -9,7 +9,7 @@
 
 {#if topic}
   <dialog aria-labelledby="help-title" onclose={() => page.go({ help: "" })} {@attach (dialog) => dialog.showModal()}>
-    <form method="dialog" class="heading">
+    <form method="dialog" class="heading" {@attach (form) => void (topic.id && form.parentElement!.scrollTo(0, 0))}>
       <h2 id="help-title">{topic.title}</h2>
       <button class="small">Close</button>
     </form>

@@ -15,9 +15,9 @@
   {#if !page.isLive}
     <a href={page.link({ t: "", n: "" })}>Return to the present</a>
   {:else if leader}
-    <strong>{groupName(page.group)}: <span class="badge {page.hue(leader)}">{leader} leads</span></strong>
+    <strong><span class="group">{groupName(page.group)}:</span> <span class="badge {page.hue(leader)}">{leader} leads</span></strong>
   {:else}
-    <strong>{groupName(page.group)}: <span class="badge warn">leader unknown</span></strong>
+    <strong><span class="group">{groupName(page.group)}:</span> <span class="badge warn">leader unknown</span></strong>
   {/if}
 </aside>
 
@@ -32,5 +32,7 @@
 
   @media (max-width: 600px) {
     aside { gap: 8px; min-width: 0; padding-left: 10px; }
+    strong { display: flex; gap: 4px; align-items: center; min-width: 0; }
+    .group { overflow: hidden; text-overflow: ellipsis; }
   }
 </style>

@@ -1,21 +1,22 @@
 <!-- The sentence and the controls of a replay. The URL holds the step, and the parent draws it. -->
 <script lang="ts" module>
   import { prefersReducedMotion } from "svelte/motion";
-  import { page } from "../page.svelte";
+  import { NO_REPLAY, page } from "../page.svelte";
+  import { isShortcut } from "../shortcuts";
 
-  const CLOSED = { scene: "", replay: "", ring: "", step: "", t: "", n: "" };
+  const CLOSED = { ...NO_REPLAY, t: "", n: "" };
 
   /** Counts the replays that the user has started. A replay that is opened by its URL does not play on its own. */
   let started = $state(0);
   let played = 0;
 
   export function startReplay(view: string, parameters: Record<string, string>) {
-    page.go({ ...CLOSED, ...parameters }, view);
+    page.visit(page.link({ ...CLOSED, ...parameters }, view));
     started++;
   }
 
   export function closeReplay(parameters: Record<string, string> = {}) {
-    page.go({ ...CLOSED, ...parameters });
+    page.visit(page.link({ ...CLOSED, ...parameters }));
   }
 
   /** Returns the zero-based step that the URL selects, out of `count` steps. */
@@ -97,25 +98,18 @@
     return () => cancelAnimationFrame(frame);
   });
 
-  // The picture is not the live cluster, so the keys that inject faults are disabled.
-  const ignore = () => {};
   const keys: Record<string, (() => void) | undefined> = {
     ArrowLeft: () => stepTo(step - 1),
     ArrowRight: () => stepTo(step + 1),
     " ": toggle,
     Escape: () => close(),
     l: () => close(),
-    k: ignore,
-    p: ignore,
-    c: ignore,
   };
 
   function onkeydowncapture(event: KeyboardEvent) {
-    const target = event.target as Element;
-    const hasOwnKeys = target.matches("input, select, textarea, dialog, dialog *") || (event.key === " " && target.matches("button, summary"));
-    if (hasOwnKeys || event.ctrlKey || event.metaKey || event.altKey) return;
+    if (!isShortcut(event) || (event.key === " " && (event.target as Element).matches("button, summary, input"))) return;
     // The page's own handler then moves to the election.
-    if (event.key === "[" || event.key === "]") return close();
+    if (page.view === "raft" && (event.key === "[" || event.key === "]")) return close();
     const action = keys[event.key];
     if (!action) return;
     event.preventDefault();

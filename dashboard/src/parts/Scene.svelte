@@ -6,7 +6,7 @@
   import { millis } from "../trace/lines";
   import type { Progress } from "../trace/progress";
   import type { Flight } from "../trace/replay";
-  import { isOutdated, type Moment, type NodeMoment } from "../trace/timeline";
+  import { isOutdated, roleOf, type Moment, type NodeMoment } from "../trace/timeline";
 
   interface Props {
     moment: Moment;
@@ -77,7 +77,7 @@
   {#each moment.nodes as node (node.name)}
     {const { x, y } = $derived(at.get(node.name)!)}
     {const isUp = $derived(node.health === "alive")}
-    {const word = $derived(isUp ? (node.state?.role ?? "no trace") : node.health)}
+    {const word = $derived(roleOf(node, moment))}
     {const own = $derived(progress?.get(node.name))}
     <g transform="translate({x} {y})" class={["node", page.hue(node.name), { down: !isUp }]} data-node={node.name} data-role={word}>
       {#if actors.includes(node.name)}<circle class="actor" r={radius + 11} />{/if}

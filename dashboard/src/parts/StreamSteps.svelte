@@ -1,10 +1,13 @@
 <!-- Steps through the events of one stream, and marks the events after which a snapshot was saved. -->
 <script lang="ts">
+  import { untrack } from "svelte";
   import type { StoredEvent } from "../data/EventDetail.svelte";
   import { localTime, quantity, type Value } from "../data/format";
+  import { stepLink } from "../data/links";
   import { eventsWarning } from "../data/sources";
   import ValueView from "../data/ValueView.svelte";
   import { page, polled } from "../page.svelte";
+  import { isShortcut } from "../shortcuts";
   import Form from "./Form.svelte";
   import Status from "./Status.svelte";
 
@@ -28,8 +31,17 @@
   /** The previous step stays until the next has loaded, so that the controls keep their place and their focus. */
   let loaded = $state.raw<Step>();
   $effect(() => {
-    if (answer.value) [loaded, suggested] = [answer.value, answer.value.stream];
+    const next = answer.value;
+    if (next) [loaded, suggested] = [untrack(() => withShownSnapshot(next)), next.stream];
   });
+
+  /** The toolkit deletes a snapshot when it saves a later one, but the user may still be reading it. */
+  function withShownSnapshot(next: Step): Step {
+    const isKept = snapshot && next.event && next.stream === step?.stream && snapshot.revision >= next.first - 1;
+    const isReplaced = next.snapshots.some((each) => each.revision >= (snapshot?.revision ?? 0) && each.revision <= Number(next.event?.revision));
+    return isKept && !isReplaced ? { ...next, snapshots: [snapshot, ...next.snapshots.filter((each) => each.revision !== snapshot.revision)] } : next;
+  }
+
   const step = $derived(loaded?.stream === stream ? loaded : undefined);
   const revision = $derived(Number(step?.event?.revision));
   const snapshot = $derived(step?.snapshots.filter((each) => each.revision <= revision).sort((a, b) => a.revision - b.revision).at(-1));
@@ -55,6 +67,11 @@
   /** Counts from the requested revision, so that no click is lost while a step is loading. */
   const move = (by: number) => seek((answer.value ? revision : Number(page.param("revision") || revision)) + by);
 
+  function onkeydown(event: KeyboardEvent) {
+    const by = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
+    if (by && step?.event && isShortcut(event)) move(by);
+  }
+
   /** Cuts the state out of the toolkit's record without parsing it, so that no digit is lost. */
   function stateOf(data: Value): Value {
     const text = data.text?.match(/^\{"state":(.*),"revision":\d+,"event":"/s)?.[1];
@@ -62,11 +79,13 @@
   }
 </script>
 
+<svelte:window {onkeydown} />
+
 <section class="wide" id="stream-steps" bind:this={card}>
   <h2>Step through a stream</h2>
   <div class="row">
     {#key chosen}
-      <Form fields={["stream"]} values={{ stream }} button="Open" submit={(values) => page.go({ walk: values.stream, revision: "0" })} />
+      <Form fields={["stream"]} values={{ stream }} button="Open" submit={(values) => page.visit(stepLink(values.stream, "0"))} />
     {/key}
   </div>
   <Status of={answer} warning={eventsWarning(answer.node)} />

@@ -20,6 +20,8 @@ export interface State extends Common {
   last: number;
   commit: number;
   applied: number;
+  /** Marks the first line of a process. */
+  started?: boolean;
   /** Absent in the traces of release 0.2.0. */
   voters?: string[];
   /** The old voters, during a change of members. */
@@ -46,6 +48,8 @@ export interface Health extends Common {
   health: string;
   /** The faults injected into the node's outgoing links, for example `n2=cut,n3=slow`. */
   links: string;
+  /** Whether the change may have happened long before `t`. Computed by the dashboard. */
+  isLate?: boolean;
 }
 
 export interface Timer extends Common {
@@ -125,7 +129,14 @@ function content({ type, pre, ok, index = 0, entries: count }: Message): string 
 
 function describeHealth(line: Health): string {
   const links = [...linkFaults(line)].map(([peer, fault]) => `; its link to ${peer} is ${fault}`);
-  return `${line.node} ${line.health === "refuses" ? "rejects the dashboard's requests" : `is ${line.health}`}${links.join("")}`;
+  const observations: Record<string, string> = {
+    silent: "does not respond to the dashboard",
+    unreachable: "cannot be reached by the dashboard",
+    refuses: "rejects the dashboard's requests",
+    unknown: "is not watched by the dashboard from here on",
+    dead: "is found to be down",
+  };
+  return `${line.node} ${observations[line.health] ?? `is ${line.health}`}${links.join("")}`;
 }
 
 export function describe(line: Line): string {

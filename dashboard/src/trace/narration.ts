@@ -2,13 +2,16 @@
 //
 // A sentence gives a reason only if the trace shows that reason, because the node may run a learner's implementation
 // with a bug, and because a busy node skips some routine lines.
-import { conflict, isMessage, isSimulated, linkFaults, termAt } from "./lines";
+import { conflict, isMessage, isSimulated, termAt } from "./lines";
 import type { Client, Health, Line, Message, State } from "./lines";
+import { describeNetwork } from "./network";
 import { tally } from "./progress";
 import { about, entries, list } from "./words";
 
 /** How many lines are searched for the reply to a request. */
 const MAX_LOOKAHEAD = 2_000;
+
+const ASKS = "asks the other nodes for their votes";
 
 export interface Step {
   /** The last line of the trace that the step includes. */
@@ -16,6 +19,8 @@ export interface Step {
   text: string;
   /** The nodes that act in this step. */
   nodes: string[];
+  /** The indexes of the lines that send the messages which the sentence mentions. */
+  announced?: number[];
   /** The number of the line in the output of a hunt or of the grader. */
   number?: number;
 }
@@ -52,6 +57,8 @@ class Narrator {
   private pending = new Map<string, Pending>();
   /** The events that are narrated only once in each term. */
   private seen = new Set<string>();
+  /** What each node has been said to do since the last fault or new term. An outage repeats the same round many times. */
+  private said = new Set<string>();
 
   constructor(private lines: Line[]) {
     this.size = new Set(lines.map((line) => line.node)).size;
@@ -59,6 +66,7 @@ class Narrator {
 
   forget() {
     [this.steps, this.template] = [[], ""];
+    this.said.clear();
   }
 
   read(line: Line, index: number) {
@@ -71,7 +79,8 @@ class Narrator {
     } else if (line.kind === "state") {
       this.states.set(line.node, line);
       if (state && state.role !== line.role) this.formerRoles.set(line.node, state.role);
-      if (state) this.change(state, line);
+      if (state && line.term > state.term) this.said.clear();
+      if (state && !line.started) this.change(state, line);
     } else if (line.kind === "timer") {
       if (line.type !== "shortened") return;
       const shortens = "{shortens its election timer|shorten their election timers}";
@@ -84,22 +93,35 @@ class Narrator {
   }
 
   /** Adds a step in which the node is the subject of the template. */
-  private say(node: string, template: string) {
+  private say(node: string, template: string, announced: number[] = []) {
+    if (this.isRepeated(`${node} ${template}`)) return;
     const last = this.steps.at(-1);
-    const joins = last && template === this.template && template.includes("|") && !last.nodes.includes(node);
-    const nodes = joins ? [...this.steps.pop()!.nodes, node] : [node];
-    this.add(nodes, about(nodes, template));
+    const joined = last && template === this.template && template.includes("|") && !last.nodes.includes(node) ? this.steps.pop() : undefined;
+    const nodes = [...(joined?.nodes ?? []), node];
+    this.push(nodes, about(nodes, template), [...(joined?.announced ?? []), ...announced]);
     this.template = template;
   }
 
+  private add(nodes: string[], text: string, announced: number[] = []) {
+    if (!this.isRepeated(text)) this.push(nodes, text, announced);
+  }
+
+  private isRepeated(sentence: string): boolean {
+    const isNew = isSimulated(this.lines[this.index].t) || !this.said.has(sentence);
+    this.said.add(sentence);
+    return !isNew;
+  }
+
   /** Adds a step, which also includes the messages that the node sends as a result of the current line. */
-  private add(nodes: string[], text: string) {
+  private push(nodes: string[], text: string, announced: number[]) {
     const { node, t, kind } = this.lines[this.index];
     const isResult = (line?: Line) =>
       line?.node === node && line.t - t < 1_000 && (["send", "timer"].includes(line.kind) || (kind === "client" && line.kind === "state"));
     let index = this.index;
     while (kind !== "health" && kind !== "note" && isResult(this.lines[index + 1])) index++;
-    this.steps.push({ index: Math.max(index, this.steps.at(-1)?.index ?? 0), text, nodes });
+    const isQuiet = (end: number) => this.lines.slice(index + 1, end).every((line) => !line.notable);
+    for (const end of announced) if (end > index && isQuiet(end)) index = end;
+    this.steps.push({ index: Math.max(index, this.steps.at(-1)?.index ?? 0), text, nodes, announced });
     this.template = "";
   }
 
@@ -121,37 +143,44 @@ class Narrator {
     return end < 0 ? own : own.slice(0, end);
   }
 
-  private health(line: Health) {
-    const { node, health } = line;
-    const before = this.healths.get(node);
-    this.healths.set(node, line);
-    const wasAlive = (before?.health ?? "alive") === "alive";
-    if (health === "alive" && !wasAlive) {
-      this.say(node, "{is|are} running again.");
-    } else if (health !== "alive" && wasAlive) {
-      const what = { dead: "goes down", paused: "is paused", removed: "is removed" }[health] ?? "stops responding";
-      const leads = this.states.get(node)?.role === "leader";
-      const effect = "so its heartbeats stop restarting the election timers of the followers";
-      this.add([node], leads ? `The leader ${node} ${what}, ${effect}.` : `${node} ${what}.`);
-    } else if (health === "alive" && line.links !== (before?.links ?? "")) {
-      if (this.template === "links") this.steps.pop();
-      this.add([], this.network());
-      this.template = "links";
-    }
+  /** Returns the indexes of the messages of one type that the node sends from the current line on, before its next input. */
+  private sends(node: string, type: string): number[] {
+    const lines = [this.lines[this.index], ...this.reaction(node)];
+    const messages = lines.filter(isMessage).filter((line) => line.kind === "send" && line.type === type);
+    const firsts = messages.filter((message, i) => messages.findIndex(({ peer }) => peer === message.peer) === i);
+    return firsts.map((line) => this.lines.indexOf(line, this.index));
   }
 
-  private network(): string {
-    const peers = (health?: Health, fault?: string) =>
-      [...linkFaults(health)].filter(([, each]) => !fault || each === fault).map(([peer]) => peer);
-    const worst = [...this.healths.values()].sort((a, b) => peers(b).length - peers(a).length)[0];
-    if (peers(worst).length === 0) return "The network faults end, so all messages are delivered again.";
-    const cut = peers(worst, "cut");
-    if (cut.length === 0) return `An injected fault delays or drops messages from ${worst.node} to ${list(peers(worst))}.`;
-    if (!cut.every((peer) => peers(this.healths.get(peer), "cut").includes(worst.node))) {
-      return `An injected fault drops all messages from ${worst.node} to ${list(cut)}.`;
+  private health(line: Health) {
+    const { node, health, isLate } = line;
+    const before = this.healths.get(node);
+    const was = before?.health ?? "alive";
+    this.healths.set(node, line);
+    if (health === was && (health !== "alive" || isLate || line.links === (before?.links ?? ""))) return;
+    this.said.clear();
+    if (health === was) {
+      const text = describeNetwork(this.healths, [...new Set([...this.states.keys(), ...this.healths.keys()])]);
+      if (this.template === "links") this.steps.pop();
+      if (this.steps.findLast(({ nodes }) => nodes.length === 0)?.text !== text) this.add([], text);
+      this.template = this.steps.at(-1)?.text === text ? "links" : "";
+    } else if (health === "alive") {
+      this.say(node, was === "unknown" ? "{appears|appear} in the trace again." : "{is|are} running again.");
+    } else if (was === "alive" || (health === "dead" && was === "unknown")) {
+      this.add([node], this.absence(line, was === "alive" && this.isFollowed(node)));
     }
-    const side = [...this.states.keys()].filter((node) => !cut.includes(node));
-    return `A network partition separates ${list(side)} from ${list(cut)}, so all messages between them are lost.`;
+    if (health === "unknown") this.states.delete(node);
+  }
+
+  private isFollowed(node: string): boolean {
+    const own = this.states.get(node);
+    return own ? own.role === "leader" : [...this.states.values()].some(({ leader }) => leader === node);
+  }
+
+  private absence({ node, health, isLate }: Health, leads: boolean): string {
+    if (isLate) return `${node} is found to be down.`;
+    const what = { dead: "goes down", paused: "is paused", removed: "is removed" }[health];
+    if (!what) return `The trace of ${leads ? "the leader " : ""}${node} has a gap from here on, so its state is unknown.`;
+    return leads ? `The leader ${node} ${what}, so its heartbeats stop restarting the election timers of the followers.` : `${node} ${what}.`;
   }
 
   private client({ node, type, index }: Client, state: State) {
@@ -179,11 +208,7 @@ class Narrator {
     const isRunning = (this.healths.get(node)?.health ?? "alive") === "alive";
     if (before.role === "candidate" && state.role === "leader") this.victory(before, state);
     if (before.role === "leader" && state.role !== "leader" && isRunning) this.stepDown(before, state);
-    // A candidate syncs its vote before it sends its requests, and may answer another candidate meanwhile.
-    const isNewCandidate = state.role === "candidate" && (before.role !== "candidate" || term > before.term);
-    if (isNewCandidate && !this.reaction(node).some((line) => line.kind === "send")) {
-      this.campaign({ node, peer: node, pre: false, term }, state);
-    }
+    if (state.role === "candidate" && (before.role !== "candidate" || term > before.term)) this.candidacy(before, state);
     const from = conflict(before, state);
     if (from !== undefined) {
       const why = from > before.commit ? ", because the leader's log always wins over uncommitted entries" : "";
@@ -199,8 +224,9 @@ class Narrator {
   private victory(before: State, state: State) {
     const { granted, voters, needed } = tally(this.lines, this.index, state, this.size);
     const why = needed && granted.length >= needed ? `has ${granted.length} of ${voters} votes, which is a majority, so it ` : "";
-    const first = state.last > before.last ? ` and announces this by sending entry ${state.last} to the followers` : "";
-    this.say(state.node, `${why}becomes the leader of term ${state.term}${first}.`);
+    const announced = this.sends(state.node, "AppendRequest").filter((index) => (this.lines[index] as Message).entries);
+    const first = state.last > before.last && announced.length ? ` and announces this by sending entry ${state.last} to the followers` : "";
+    this.say(state.node, `${why}becomes the leader of term ${state.term}${first}.`, announced);
   }
 
   private stepDown(before: State, state: State) {
@@ -271,9 +297,9 @@ class Narrator {
   private sent(message: Message, state: State) {
     const { node, peer, type } = message;
     if (type === "VoteRequest") this.campaign(message, state);
-    if (type === "TimeoutNow") this.say(node, `hands its leadership over by asking ${peer} to start an election at once.`);
+    if (type === "TimeoutNow") this.say(node, `hands its leadership over by asking ${peer} to start an election at once.`, [this.index]);
     if (type === "SnapshotChunk" && this.isFirst(`${peer} snapshot ${message.index}`)) {
-      this.say(node, `sends ${peer} a snapshot, because it has already deleted the entries that ${peer} lacks.`);
+      this.say(node, `sends ${peer} a snapshot, because it has already deleted the entries that ${peer} lacks.`, [this.index]);
     }
     const key = `${node} ${peer} ${{ VoteResponse: "vote", AppendResponse: "append" }[type]}`;
     const pending = this.pending.get(key);
@@ -282,28 +308,36 @@ class Narrator {
     if (pending && type === "AppendResponse") this.append(message, pending, state);
   }
 
-  private campaign({ node, peer, pre, term }: Pick<Message, "node" | "peer" | "pre" | "term">, state: State) {
+  private campaign({ node, peer, pre, term }: Message, state: State) {
     const name = `${Boolean(pre)} ${term}`;
     const round = this.rounds.get(node);
     if (round?.name === name && !round.asked.has(peer)) return void round.asked.add(peer);
     this.rounds.set(node, { name, asked: new Set([peer]) });
-    const cause = this.causes.get(node);
-    const starts = `starts term ${term}, votes for itself and asks the other nodes for their votes`;
+    const requests = this.sends(node, "VoteRequest");
     if (pre && round?.name === name && state.role === "pre-candidate") {
-      this.say(node, "{has|have} not found a majority before {its timer|their timers} ran out again, and {repeats|repeat} the pre-vote.");
+      this.say(node, "{has|have} not found a majority before {its timer|their timers} ran out again, and {repeats|repeat} the pre-vote after each timeout.", requests);
     } else if (pre && this.formerRoles.get(node) === "candidate") {
-      this.say(node, `has not won a majority in term ${state.term} when its election timer runs out again, so it starts over with a pre-vote.`);
+      this.say(node, `has not won a majority in term ${state.term} when its election timer runs out again, so it starts over with a pre-vote.`, requests);
     } else if (pre) {
-      this.add([node], `The election timer of ${node} runs out, so it asks the other nodes whether they would vote for it, which is called a pre-vote.`);
+      this.add([node], `The election timer of ${node} runs out, so it asks the other nodes whether they would vote for it, which is called a pre-vote.`, requests);
     } else if (round?.name === name) {
-      this.say(node, `repeats its request for votes in term ${term}.`);
-    } else if (cause?.type === "TimeoutNow" && cause.peer !== node) {
-      this.say(node, `${starts}, as ${cause.peer} has requested.`);
-    } else if (this.formerRoles.get(node) === "pre-candidate") {
-      this.add([node], `A majority would vote for ${node}, so it ${starts}.`);
-    } else {
-      this.add([node], `The election timer of ${node} runs out, so it ${starts}.`);
+      this.say(node, `repeats its request for votes in term ${term}.`, requests);
+    } else if (this.isFirst(`${node} asks ${term}`)) {
+      this.say(node, `has synced its vote for term ${term} to disk, and ${ASKS}.`, requests);
     }
+  }
+
+  /** A candidate syncs its vote before it sends its requests. If anything happens meanwhile, they get a step of their own. */
+  private candidacy(before: State, { node, term }: State) {
+    const requests = this.sends(node, "VoteRequest");
+    const asks = requests.length > 0 && !this.lines.slice(this.index + 1, requests[0]).some((line) => line.notable);
+    if (asks) this.seen.add(`${node} asks ${term}`);
+    const starts = asks ? `starts term ${term}, votes for itself and ${ASKS}` : `starts term ${term} and votes for itself`;
+    const cause = this.causes.get(node);
+    let text = `The election timer of ${node} runs out, so it ${starts}.`;
+    if (cause?.type === "TimeoutNow" && cause.peer !== node) text = `${node} ${starts}, as ${cause.peer} has requested.`;
+    else if (before.role === "pre-candidate") text = `A majority would vote for ${node}, so it ${starts}.`;
+    this.add([node], text, asks ? requests : []);
   }
 
   private vote({ node, peer, pre, ok }: Message, { request, before }: Pending) {
@@ -315,7 +349,7 @@ class Narrator {
     if (ok) {
       const what = pre ? `{replies|reply} that {it|they} would vote for ${peer}` : `{votes|vote} for ${peer}`;
       const why = pre ? upToDate : `{it has|they have} not voted for anyone else in term ${term} and ${upToDate}`;
-      return this.say(node, `${what}${isBehind || hasVoted ? "" : `, because ${why}`}.`);
+      return this.say(node, `${what}${isBehind || hasVoted ? "" : `, because ${why}`}.`, [this.index]);
     }
     let why = "";
     const isOutdated = term < before.term || (pre && term === before.term && !isBehind);
@@ -324,7 +358,7 @@ class Narrator {
     else if (logTerm < lastTerm) why = `the log of ${peer} ends in term ${logTerm} and {its|their} own in term ${lastTerm}, so ${peer} may lack committed entries`;
     else if (isBehind) why = `the log of ${peer} is shorter than {its|their} own, so ${peer} may lack committed entries`;
     const verb = hasVoted && !pre ? "denies" : "{denies|deny}";
-    this.say(node, `${verb} ${peer} the ${pre ? "pre-vote" : "vote"}${why && `, because ${why}`}.`);
+    this.say(node, `${verb} ${peer} the ${pre ? "pre-vote" : "vote"}${why && `, because ${why}`}.`, [this.index]);
   }
 
   private append({ node, peer, ok }: Message, { request, before }: Pending, state: State) {

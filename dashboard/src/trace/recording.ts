@@ -14,12 +14,6 @@ export class Recording {
     this.known = new Map(this.latest);
   }
 
-  /** Records the loss of the serving node directly after its last line. No other node may know the exact time. */
-  ended(node: string, health: string) {
-    const times = [...this.latest].flatMap(([source, t]) => (source.startsWith(`${node} `) ? [t] : []));
-    this.add({ kind: "health", t: Math.max(0, ...times) + 1, node, health, links: "" });
-  }
-
   add(line: Line) {
     if (!KINDS.includes(line.kind)) return;
     const source = `${line.node} ${line.kind === "health" ? "" : line.group}`;

@@ -1,16 +1,8 @@
-// A replay is a part of a trace, divided into steps. This file selects that part, and computes the picture of a step.
-import { isMessage, type Line, type Message, type State } from "./lines";
+// A replay is a part of a trace, divided into steps. This file computes the picture of a step.
+import { isMessage, type Line, type Message } from "./lines";
 import { narrate, type Step } from "./narration";
 import { progress, type Progress } from "./progress";
 import { isSame, Timeline, type Moment } from "./timeline";
-import { groupName } from "./words";
-
-/** How far before an election its cause is searched for, and how long its aftermath is followed, in microseconds. */
-const MAX_LEAD = 10_000_000;
-const MAX_AFTERMATH = 3_000_000;
-
-/** The nodes report one injected fault at different times, which are at most this many microseconds apart. */
-const MAX_FAULT_SKEW = 500_000;
 
 /** The share of a step's animation in which messages arrive. In the remainder, the new messages set off. */
 export const ARRIVAL = 0.65;
@@ -67,7 +59,8 @@ export class Replay {
     const from = this.steps[step - 1]?.index ?? to - 1;
     if (step === 0 || phase >= ARRIVAL) {
       const moment = this.moment(to);
-      const flights = this.departures(from, to, step === 0 ? 1 : (phase - ARRIVAL) / (1 - ARRIVAL), moment);
+      const share = step === 0 ? 1 : (phase - ARRIVAL) / (1 - ARRIVAL);
+      const flights = this.departures(from, to, share, moment, this.steps[step].announced ?? []);
       return { index: to, t: lines[to].t, moment, progress: progress(lines, moment, to, lines[to].t, from + 1), flights };
     }
     const share = phase / ARRIVAL;
@@ -108,18 +101,25 @@ export class Replay {
     return onePerLink([...this.underway(from, to), ...shown]);
   }
 
-  private departures(from: number, to: number, share: number, moment: Moment): Flight[] {
+  /** The messages that the step's sentence announces are always drawn, even if the step ends before the last of them is sent. */
+  private departures(from: number, to: number, share: number, moment: Moment, announced: number[]): Flight[] {
+    const { lines } = this.timeline;
     const node = (name: string) => moment.nodes.find((each) => each.name === name);
-    const leaving = this.messages(from, to, "send").flatMap(([message, index]) => {
-      if ((this.ends.get(index) ?? Infinity) <= to) return [];
+    const depart = (index: number): Flight[] => {
+      const message = lines[index] as Message;
+      const isAnnounced = announced.includes(index);
+      if ((this.ends.get(index) ?? Infinity) <= to) return isAnnounced ? [flight(message, 1, "arrived")] : [];
       // A busy node skips lines, so a message without a recorded arrival is lost only if a fault explains that.
       const isBlocked = node(message.node)?.links.get(message.peer) === "cut" || /dead|paused/.test(node(message.peer)?.health ?? "");
       const isLost = !this.ends.has(index) && isBlocked;
-      if (!this.ends.has(index) && !isLost && this.timeline.lines[to].t - message.t > 20_000) return [];
+      if (!this.ends.has(index) && !isLost && !isAnnounced && lines[to].t - message.t > 20_000) return [];
       return [flight(message, share * WAITING, isLost && share >= 1 ? "lost" : "flying")];
-    });
+    };
+    const subjects = announced.flatMap(depart);
+    const isFree = (each: Flight) => !subjects.some(({ from, to }) => from === each.from && to === each.to);
+    const leaving = this.messages(from, to, "send").flatMap(([, index]) => depart(index));
     const arrived = this.arrivals(from, to, 1).filter(({ fate }) => fate === "arrived");
-    return [...arrived, ...onePerLink([...this.underway(from, to), ...leaving])];
+    return [...arrived, ...onePerLink([...this.underway(from, to), ...leaving]).filter(isFree), ...subjects];
   }
 }
 
@@ -165,52 +165,4 @@ function numbered(lines: Line[]): Step[] {
     if (line.kind !== "note" || line.type !== "line") return [];
     return [{ index, text: line.text, number: line.line, nodes: line.text.startsWith(`${line.node} `) ? [line.node] : [] }];
   });
-}
-
-/** The lines from the cause of an election to the new leader's first commit, and the leader before the election. */
-export interface Span {
-  from: number;
-  to: number;
-  former?: State;
-}
-
-export function failoverSpan(timeline: Timeline, victory: State): Span {
-  const { lines } = timeline;
-  const at = lines.indexOf(victory, timeline.firstFrom(victory.t));
-  const earlier = timeline.failovers().findLast(({ t }) => t < victory.t);
-  const first = timeline.firstFrom(Math.max(victory.t - MAX_LEAD, (earlier?.t ?? 0) + 1));
-  const isFormer = (line: Line) => line.kind === "state" && line.leader !== "" && line.term < victory.term;
-  const former = lines[timeline.next(at, -1, isFormer) ?? -1] as State | undefined;
-
-  const lead = lines.slice(first, at);
-  const isFault = (line: Line) => line.kind === "health" && (line.health !== "alive" || line.links !== "");
-  const fault = lead.findLast((line) => isFault(line) && line.node === former?.leader);
-  const cause = lead.findIndex(
-    (line) =>
-      (fault && isFault(line) && line.t >= fault.t - MAX_FAULT_SKEW) ||
-      (line.kind === "timer" && line.type === "shortened") ||
-      (line.kind === "send" && (line.type === "TimeoutNow" || (line.type === "VoteRequest" && line.term > (former?.term ?? 0)))),
-  );
-  // A node's change of role precedes its requests by the time of an fsync.
-  const role = lead.findIndex((line) => line.kind === "state" && line.role.endsWith("candidate") && line.notable);
-  const from = first + Math.min(...[cause, role, lead.length].filter((index) => index >= 0));
-
-  const aftermath = lines.slice(at, timeline.firstFrom(victory.t + MAX_AFTERMATH));
-  const commit = aftermath.findIndex((line) => line.kind === "state" && line.node === victory.node && line.commit >= victory.last);
-  const retreat = aftermath.findIndex((line) => line.kind === "state" && line.node === former?.leader && line.notable);
-  return { from, to: at + (commit < 0 ? aftermath.length - 1 : Math.max(commit, retreat)), former };
-}
-
-export function failoverReplay(timeline: Timeline, victory: State): Replay {
-  const { from, to, former } = failoverSpan(timeline, victory);
-  const lines = timeline.excerpt(from, to);
-  const start = lines.length - (to - from + 1) - 1;
-  // A health line has the time of the node's last response, so a later restart would appear right after the crash.
-  const excerpt = Timeline.of(lines.filter((line, i) => i <= start || line.kind !== "health" || line.health !== "starting"));
-  const steps = narrate(excerpt.lines, start);
-  if (former && start >= 0) {
-    const text = `Before the failover, ${former.leader} is the leader of term ${former.term}, and the other nodes follow it as long as its messages arrive.`;
-    steps.unshift({ index: start, text, nodes: [former.leader] });
-  }
-  return new Replay(`${groupName(victory.group)}: ${victory.node} becomes the leader of term ${victory.term}`, excerpt, steps);
 }

@@ -8,7 +8,7 @@ const FLIGHT = 250_000;
 const MAX_IN_FLIGHT = 200;
 
 /** How far apart the samples of two nodes can be, in microseconds. */
-const MAX_SAMPLE_SKEW = 3_000_000;
+export const MAX_SAMPLE_SKEW = 3_000_000;
 
 export interface NodeMoment {
   name: string;
@@ -171,6 +171,12 @@ export class Timeline {
     }
     return [...links.values()].flatMap((sent) => sent.slice(-1)).slice(0, MAX_IN_FLIGHT);
   }
+}
+
+/** The word that a picture shows in a node. A leader without a trace of its own is known from its followers. */
+export function roleOf({ name, health, state }: NodeMoment, { nodes }: Moment): string {
+  if (health !== "alive") return health;
+  return state?.role ?? (nodes.some((other) => other.state?.leader === name) ? "leader" : "no trace");
 }
 
 /** The leader of the highest term among the nodes that are alive. */

@@ -11,6 +11,7 @@
   import Help from "../parts/Help.svelte";
   import Legend from "../parts/Legend.svelte";
   import Table, { lastKnown, type Cell } from "../parts/Table.svelte";
+  import { list } from "../trace/words";
 
   const TOP_KEYS = 8;
 
@@ -32,15 +33,14 @@
 
   function top(kind: "hot" | "big", field: string, format: (amount: number) => string): Cell[][] | undefined {
     if (!fresh.some((node) => node[kind])) return undefined;
-    return fresh
-      .flatMap((node) => (node[kind] ?? []).map((each) => ({ node: node.node, own: fields(each) })))
-      .sort((a, b) => Number(b.own[field]) - Number(a.own[field]))
-      .slice(0, TOP_KEYS)
-      .map(({ node, own }) => [
-        { text: `${own.key}`, href: dataLink({ store: "cache", open: `${own.key}`, db: own.database ? `${own.database}` : "" }) },
-        { text: node, isNode: true },
-        format(Number(own[field])),
-      ]);
+    const reports = fresh.flatMap((node) => (node[kind] ?? []).map((each) => ({ node: node.node, own: fields(each) })));
+    const sorted = reports.sort((a, b) => Number(b.own[field]) - Number(a.own[field]));
+    // Each replica of a key reports it.
+    return [...Map.groupBy(sorted, ({ own }) => `${own.database} ${own.key}`).values()].slice(0, TOP_KEYS).map((replicas) => {
+      const { own } = replicas[0];
+      const href = dataLink({ store: "cache", open: `${own.key}`, db: own.database ? `${own.database}` : "" });
+      return [{ text: `${own.key}`, href }, list(replicas.map(({ node }) => node)), format(Number(own[field]))];
+    });
   }
 </script>
 
@@ -73,7 +73,7 @@
 </section>
 <section>
   <h2>Big keys <span class="faint">the largest in memory</span></h2>
-  <Table name="Big keys" head={["key", "node", "size"]} rows={top("big", "bytes", bytes)} empty="No large key has been found." />
+  <Table name="Big keys" head={["key", "nodes", "size"]} rows={top("big", "bytes", bytes)} empty="No large key has been found." />
 </section>
 
 <style>

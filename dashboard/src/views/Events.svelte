@@ -85,7 +85,7 @@
   const sum = (field: string) => count(groups?.reduce((all, group) => all + Number(group[field]), 0));
 
   function groupRow({ stream, group, consumers, lag, inFlight, parked }: Record<string, string | number>): Cell[] {
-    const act = () => page.act("replay", { stream: `${stream}`, group: `${group}` }, page.present("events").leader?.node);
+    const act = () => page.write("replay", { stream: `${stream}`, group: `${group}` }, page.present("events").leader?.node);
     return [
       toStream(`${stream}`),
       group,

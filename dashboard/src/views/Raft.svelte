@@ -11,11 +11,10 @@
   import { clock, describe, isSimulated } from "../trace/lines";
   import { leadership } from "../api/present";
   import { progress } from "../trace/progress";
-  import { failoverReplay, failoverSpan, flight, isNumbered, WAITING, wholeReplay, type Picture } from "../trace/replay";
+  import { failoverReplay, failoverSpan, MAX_LISTED_FAILOVERS } from "../trace/failover";
+  import { flight, isNumbered, WAITING, wholeReplay, type Picture } from "../trace/replay";
   import { sceneReplay, SCENES } from "../trace/scenes";
   import { groupName } from "../trace/words";
-
-  const MAX_LISTED_FAILOVERS = 4;
 
   const scene = $derived(page.param("scene"));
   const wanted = $derived(page.param("replay") || (isNumbered(page.timeline()) ? "all" : ""));
@@ -25,7 +24,7 @@
   /** Changes when lines arrive that belong to the replay. The lines of a silent node can be seconds late. */
   const extent = $derived.by(() => {
     const span = victory && failoverSpan(page.timeline(), victory);
-    if (span) return span.to - span.from;
+    if (span) return `${span.to - span.from} ${span.healths.map(({ t, health }) => t + health)}`;
     return wanted === "all" && page.hello?.file ? `${page.group} ${page.timeline().lines.length}` : undefined;
   });
   const recorded = $derived.by(() => {
