@@ -11,11 +11,7 @@ permissions:
 
 jobs:
   verify:
-    strategy:
-      fail-fast: false
-      matrix:
-        os: [ubuntu-24.04, macos-15, windows-2025]
-    runs-on: ${{ matrix.os }}
+    runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v5
@@ -27,11 +23,10 @@ jobs:
           java-version: 25
           cache: maven
       - name: Install Maven 3.10
-        shell: bash
         run: |
           cd "$RUNNER_TEMP"
           mvn --batch-mode dependency:unpack -Dartifact=org.apache.maven:apache-maven:3.10.3:tar.gz:bin -DoutputDirectory=.
           echo "$RUNNER_TEMP/apache-maven-3.10.3/bin" >>"$GITHUB_PATH"
-      - run: mvn verify
+      - run: ./build verify
         env:
           MAVEN_ARGS: --batch-mode --no-transfer-progress

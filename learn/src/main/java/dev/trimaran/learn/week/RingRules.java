@@ -94,7 +94,7 @@ final class RingRules {
   static final Rule SIGNED =
       CLOCKWISE.when(
           "A key with a negative or very large position has the wrong owner.",
-          "Does your comparison subtract positions, cast them to int or drop their sign?",
+          "Can your comparison overflow because it subtracts positions? Does it cast them to int, or drop their sign?",
           "Use Long.compare() or the natural order of Long. The difference of two"
               + " positions can overflow.");
 
@@ -104,6 +104,12 @@ final class RingRules {
           "How many positions does add() create for a member with two virtual nodes?",
           "In add(), call positions.ofVirtualNode() for each number from 0 to"
               + " virtualNodes() - 1.");
+
+  static final Rule NOT_REMOVED =
+      MINIMAL_MOVES.when(
+          "After a member with one virtual node was removed, its key does not belong to the other member.",
+          "How does remove() recognize the member's name? Two equal names can be different objects.",
+          "In remove(), compare names with equals() instead of ==, and delete only that member's virtual nodes.");
 
   static final Rule STILL_THERE =
       MINIMAL_MOVES.when(

@@ -8,6 +8,7 @@ import static dev.trimaran.learn.week.RingRules.CLOCKWISE;
 import static dev.trimaran.learn.week.RingRules.KEY_AS_NAME;
 import static dev.trimaran.learn.week.RingRules.MINIMAL_MOVES;
 import static dev.trimaran.learn.week.RingRules.NEEDLESS;
+import static dev.trimaran.learn.week.RingRules.NOT_REMOVED;
 import static dev.trimaran.learn.week.RingRules.NOT_SENT;
 import static dev.trimaran.learn.week.RingRules.REMOVED_OTHER;
 import static dev.trimaran.learn.week.RingRules.REPEATED;
@@ -162,10 +163,17 @@ final class RingWeeks {
     expectOwner(WRAPS, ring, 51, "a=-10");
     expectOwner(SIGNED, ring, Long.MAX_VALUE, "a=-10");
     expectOwner(SIGNED, ring, Long.MIN_VALUE, "a=-10");
+    long far = 6_000_000_000_000_000_000L;
+    ring = ringOf(attempt, "a=" + -far, "b=" + far);
+    expectOwner(SIGNED, ring, -far - 1, "a=" + -far);
+    expectOwner(SIGNED, ring, 0, "b=" + far);
   }
 
   private static void virtual(Attempt attempt) {
-    Ring ring = ringOf(attempt, "a=10,60", "b=30", "c=80");
+    Ring ring = ringOf(attempt, "a=10", "b=30");
+    remove(attempt, ring, "a=10");
+    expectOwner(NOT_REMOVED, ring, 5, "b=30");
+    ring = ringOf(attempt, "a=10,60", "b=30", "c=80");
     expectOwner(ALL_POSITIONS, ring, 5, "a=10,60");
     expectOwner(ALL_POSITIONS, ring, 40, "a=10,60");
     remove(attempt, ring, "a=10,60");
@@ -179,7 +187,8 @@ final class RingWeeks {
 
   private static void remove(Attempt attempt, Ring ring, String member) {
     attempt.story().add("remove %s", member);
-    ring.remove(member);
+    // Like a name that arrives in a message, this is not the object that add() has received.
+    ring.remove(String.valueOf(member.toCharArray()));
   }
 
   private static void collision(Attempt attempt) {

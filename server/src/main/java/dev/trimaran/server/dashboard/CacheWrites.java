@@ -108,7 +108,8 @@ record CacheWrites(Session cache, Request request) {
       return conflictUnlessSeen("this element has already been appended", entry, seen);
     }
     return type.replacedElement(cache, key, request)
-        .flatMap(old -> conflictUnlessSeen("the element has a value that you have not seen", old, seen));
+        .flatMap(
+            old -> conflictUnlessSeen("the element has a value that you have not seen", old, seen));
   }
 
   private static Optional<Conflict> conflictUnlessSeen(

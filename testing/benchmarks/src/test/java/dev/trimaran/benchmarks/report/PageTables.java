@@ -62,24 +62,43 @@ record PageTables(Results results) {
   private static final List<Headline> HEADLINES =
       List.of(
           new Headline(
-              "Key-value reads, 100 clients", "kv", "linearizable read, 100 clients", WARM),
-          new Headline("Key-value puts, 1 client", "kv", "put, 1 client", COLD),
-          new Headline("Pipelined `SET` in a cache cluster", "cache-cluster", CLUSTER_SET, WARM),
+              "Key-value reads, three nodes, 100 clients",
+              "kv",
+              "linearizable read, 100 clients",
+              WARM),
+          new Headline("Key-value puts, three nodes, 1 client", "kv", "put, 1 client", COLD),
           new Headline(
-              "Worst cache latency during a snapshot", LATENCY, "cache, snapshot: maximum", WARM),
+              "Cache `SET`, one node, pipelines of 128", "cache", "SET 64 B, pipeline 128", WARM),
           new Headline(
-              "Memory of a cache server with 100,000 keys",
+              "Cache `SET`, cluster with two replicas, pipelines of 16",
+              "cache-cluster",
+              CLUSTER_SET,
+              WARM),
+          new Headline(
+              "Worst cache latency during a snapshot, one node",
+              LATENCY,
+              "cache, snapshot: maximum",
+              WARM),
+          new Headline(
+              "Worst cache latency during a snapshot, cluster",
+              LATENCY,
+              "cache-cluster, snapshot: maximum",
+              WARM),
+          new Headline(
+              "Worst cache latency while evicting, one node",
+              LATENCY,
+              "cache, full and evicting: maximum",
+              WARM),
+          new Headline(
+              "Memory of one cache node with 100,000 keys",
               "cache",
               "100,000 small keys, after all rows: memory",
               WARM),
           new Headline("Hits in the embedded cache, 4 threads", "embedded", "hit, 4 threads", WARM),
           new Headline(
-              "Event appends on one node, 64 clients",
-              "events",
-              "append 1 event, 64 clients",
-              WARM),
+              "Event appends, one node, 64 clients", "events", "append 1 event, 64 clients", WARM),
           new Headline(
-              "Event appends on one node, 1 client", "events", "append 1 event, 1 client", WARM));
+              "Event appends, one node, 1 client", "events", "append 1 event, 1 client", WARM));
 
   private record Column(String title, Function<Comparison, String> cell) {}
 
