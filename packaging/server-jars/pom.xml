@@ -120,7 +120,6 @@
               <includeScope>provided</includeScope>
               <stripVersion>true</stripVersion>
               <overWriteReleases>true</overWriteReleases>
-              <silent>true</silent>
               <outputDirectory>${project.build.outputDirectory}/META-INF/trimaran/lib</outputDirectory>
             </configuration>
           </execution>
