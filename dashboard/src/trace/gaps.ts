@@ -50,7 +50,10 @@ function gaps(lines: Line[], leader?: string): Gap[] {
     const isGap = endsWithStart || line.t - gap.from > MAX_SAMPLE_SKEW;
     if (isGap && line.kind !== "state") continue;
     if (isGap) all.push({ ...gap, to: line.t, endsWithStart });
-    open.set(line.node, { ...gap, from: line.t, heard: [], observations: [] });
+    // A replay repeats this for every line of the trace in every frame, so the gap is reused.
+    gap.from = line.t;
+    if (isGap || gap.heard.length > 0) gap.heard = [];
+    if (isGap || gap.observations.length > 0) gap.observations = [];
   }
   // The latest lines of a running node are always still on their way.
   const hasEnded = ({ node, from, observations }: Gap) =>
@@ -58,8 +61,10 @@ function gaps(lines: Line[], leader?: string): Gap[] {
   return [...all, ...[...open.values()].filter(hasEnded)];
 }
 
+type Change = Pick<Health, "t" | "health" | "isLate">;
+
 /** Returns the node's health from the start of the gap to its end. */
-function explain(gap: Gap, lostConnections: number[], leader?: LastMessage): [t: number, health: string][] {
+function explain(gap: Gap, lostConnections: number[], leader?: LastMessage): Change[] {
   const { from, to, heard, observations } = gap;
   const noticed = observations.find(isDown)?.t ?? (gap.endsWithStart ? to : undefined);
   const last = heard.findLast((t) => t < (noticed ?? to) + MAX_MESSAGE_DELAY) ?? from;
@@ -68,16 +73,17 @@ function explain(gap: Gap, lostConnections: number[], leader?: LastMessage): [t:
   const evidence = leader?.node === gap.node ? [...lostConnections.filter((t) => t >= last), noticed] : [noticed];
   const hasCrashed = noticed !== undefined && evidence.some((t) => t! - last <= MAX_CRASH_DELAY);
   const isPaused = observations.some(({ t, health }) => health === "paused" && t - last <= MAX_CRASH_DELAY);
-  const changes: [number, string][] = hasCrashed && last - led <= MAX_CRASH_DELAY ? [] : [[led + 1, isPaused ? "paused" : "unknown"]];
+  const startsWithCrash = hasCrashed && last - led <= MAX_CRASH_DELAY;
+  const changes: Change[] = startsWithCrash ? [] : [{ t: led + 1, health: isPaused ? "paused" : "unknown" }];
   const downAt = hasCrashed ? last + 1 : Math.max(last + 1, noticed ?? to);
   if (downAt < to) {
     // The node may have restarted once it is heard again, or once no dashboard watches it.
     const unwatched = observations.find((each) => each.t > downAt && !isDown(each))?.t;
     const doubtedAt = Math.min(heard.find((t) => t > downAt) ?? to, unwatched ?? to);
-    changes.push([downAt, hasCrashed ? "dead" : "found dead"]);
-    if (doubtedAt < to) changes.push([doubtedAt, "unknown"]);
+    changes.push({ t: downAt, health: "dead", isLate: !hasCrashed });
+    if (doubtedAt < to) changes.push({ t: doubtedAt, health: "unknown" });
   }
-  return [...changes, [to, "alive"]];
+  return [...changes, { t: to, health: "alive" }];
 }
 
 /** Returns the health lines that the whole trace supports, in chronological order. */
@@ -86,15 +92,16 @@ export function provenHealth(lines: Line[], leader?: LastMessage): Health[] {
   const all = gaps(lines, leader?.node);
   const explained = all.flatMap((gap) =>
     explain(gap, lostConnections, leader)
-      .filter(([t]) => t < Infinity)
-      .map(([t, word]): Health => {
-        const isLate = word === "found dead";
-        return { kind: "health", t: Math.max(0, t), node: gap.node, health: isLate ? "dead" : word, links: "", isLate };
-      }),
+      .filter(({ t }) => t < Infinity)
+      .map((change): Health => ({ ...change, kind: "health", t: Math.max(0, change.t), node: gap.node, links: "" })),
   );
   // A node reports the faults of its links itself.
   const isInGap = ({ node, t }: Health) => all.some((gap) => gap.node === node && gap.from < t && t < gap.to);
   const reports = lines.filter((line) => line.kind === "health").filter((line) => line.health === "removed" || !isInGap(line));
-  const links = reports.filter(({ health }) => ["alive", "removed", "unknown"].includes(health));
-  return [...explained, ...links.map((line) => (line.health === "unknown" ? { ...line, health: "alive", isLate: true } : line))].sort((a, b) => a.t - b.t);
+  // When a dashboard stops watching, the faults may end unnoticed.
+  const links = reports.flatMap((line) => {
+    if (line.health === "unknown") return [{ ...line, health: "alive", isLate: true }];
+    return ["alive", "removed"].includes(line.health) ? [line] : [];
+  });
+  return [...explained, ...links].sort((a, b) => a.t - b.t);
 }

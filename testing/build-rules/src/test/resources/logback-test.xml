@@ -4,7 +4,6 @@
       <pattern>%d{HH:mm:ss.SSS} %-5level %logger{20} %msg%n</pattern>
     </encoder>
   </appender>
-  <logger name="com.tngtech.archunit" level="WARN"/>
   <root level="WARN">
     <appender-ref ref="console"/>
   </root>

@@ -94,7 +94,8 @@ final class RingRules {
   static final Rule SIGNED =
       CLOCKWISE.when(
           "A key with a negative or very large position has the wrong owner.",
-          "Can your comparison overflow because it subtracts positions? Does it cast them to int, or drop their sign?",
+          "Can your comparison overflow because it subtracts positions? Does it cast them to int,"
+              + " or drop their sign?",
           "Use Long.compare() or the natural order of Long. The difference of two"
               + " positions can overflow.");
 
@@ -107,9 +108,9 @@ final class RingRules {
 
   static final Rule NOT_REMOVED =
       MINIMAL_MOVES.when(
-          "After a member with one virtual node was removed, its key does not belong to the other member.",
+          "A removed member with a single virtual node still owns keys.",
           "How does remove() recognize the member's name? Two equal names can be different objects.",
-          "In remove(), compare names with equals() instead of ==, and delete only that member's virtual nodes.");
+          "In remove(), compare names with equals() instead of ==.");
 
   static final Rule STILL_THERE =
       MINIMAL_MOVES.when(

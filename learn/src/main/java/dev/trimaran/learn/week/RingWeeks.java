@@ -170,9 +170,9 @@ final class RingWeeks {
   }
 
   private static void virtual(Attempt attempt) {
-    Ring ring = ringOf(attempt, "a=10", "b=30");
-    remove(attempt, ring, "a=10");
-    expectOwner(NOT_REMOVED, ring, 5, "b=30");
+    Ring ring = ringOf(attempt, "a=20", "b=40");
+    remove(attempt, ring, "a=20");
+    expectOwner("a=20".equals(ring.owner("5")) ? NOT_REMOVED : REMOVED_OTHER, ring, 5, "b=40");
     ring = ringOf(attempt, "a=10,60", "b=30", "c=80");
     expectOwner(ALL_POSITIONS, ring, 5, "a=10,60");
     expectOwner(ALL_POSITIONS, ring, 40, "a=10,60");
