@@ -91,7 +91,7 @@ class Collector {
   stop(t) {
     for (const [node, source] of this.sources) {
       if (source.condition !== "alive") this.record(node, t, "unknown");
-      source.waitingSince = undefined;
+      Object.assign(source, { condition: "", waitingSince: undefined });
     }
   }
 }

@@ -67,6 +67,11 @@ export function failoverSpan(timeline: Timeline, victory: State): Span {
   return { from, to, former, healths: healths.filter(({ t }) => t <= lines[to].t) };
 }
 
+/** Counts the lines near an election, and the health lines, which can prove a crash much later. */
+export function evidenceFor(timeline: Timeline, { t }: State): number {
+  return timeline.firstFrom(t + MAX_AFTERMATH + MAX_SAMPLE_SKEW) - timeline.firstFrom(t - MAX_LEAD) + timeline.healths.length;
+}
+
 /** Returns the recorded lines that a file needs to replay a failover. The margins keep its ends from looking like gaps. */
 export function failoverLines(timeline: Timeline, victory: State): Line[] {
   const { lines } = timeline;

@@ -50,7 +50,6 @@ function gaps(lines: Line[], leader?: string): Gap[] {
     const isGap = endsWithStart || line.t - gap.from > MAX_SAMPLE_SKEW;
     if (isGap && line.kind !== "state") continue;
     if (isGap) all.push({ ...gap, to: line.t, endsWithStart });
-    // A replay repeats this for every line of the trace in every frame, so the gap is reused.
     gap.from = line.t;
     if (isGap || gap.heard.length > 0) gap.heard = [];
     if (isGap || gap.observations.length > 0) gap.observations = [];

@@ -369,7 +369,7 @@ class Narrator {
       if (term < before.term) why = `${peer} is still in term ${term}, which has ended`;
       else if (index > before.last) why = `they follow entry ${index}, which {it does|they do} not have`;
       else if (own !== undefined && own !== logTerm) why = `they follow an entry ${index} of term ${logTerm}, but {its|their} own entry ${index} is of term ${own}`;
-      if (this.isFirst(`${node} rejects ${term} ${index}`)) this.say(node, `{rejects|reject} the entries of ${peer}${why && `, because ${why}`}.`);
+      if (this.isFirst(`${node} rejects ${term} ${index}`)) this.say(node, `{rejects|reject} the entries of ${peer}${why && `, because ${why}`}.`, [this.index]);
       return;
     }
     const stored = state.last > before.last ? entries(before.last + 1, state.last) : "";

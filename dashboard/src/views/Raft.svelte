@@ -11,7 +11,7 @@
   import { clock, describe, isSimulated } from "../trace/lines";
   import { leadership } from "../api/present";
   import { progress } from "../trace/progress";
-  import { failoverReplay, failoverSpan, MAX_LISTED_FAILOVERS } from "../trace/failover";
+  import { evidenceFor, failoverReplay, failoverSpan, MAX_LISTED_FAILOVERS } from "../trace/failover";
   import { flight, isNumbered, WAITING, wholeReplay, type Picture } from "../trace/replay";
   import { sceneReplay, SCENES } from "../trace/scenes";
   import { groupName } from "../trace/words";
@@ -21,9 +21,12 @@
   const failovers = $derived(page.timeline().failovers());
   const victory = $derived(failovers.find(({ t }) => `${t}` === wanted));
 
+  /** Changes when lines arrive that may affect the failover, which is cheaper to find out than its span. */
+  const evidence = $derived(victory && evidenceFor(page.timeline(), victory));
+
   /** Changes when lines arrive that belong to the replay. The lines of a silent node can be seconds late. */
   const extent = $derived.by(() => {
-    const span = victory && failoverSpan(page.timeline(), victory);
+    const span = victory && evidence && failoverSpan(untrack(() => page.timeline()), victory);
     if (span) return `${span.to - span.from} ${span.healths.map(({ t, health }) => t + health)}`;
     return wanted === "all" && page.hello?.file ? `${page.group} ${page.timeline().lines.length}` : undefined;
   });

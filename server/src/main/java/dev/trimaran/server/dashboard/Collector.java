@@ -261,6 +261,7 @@ final class Collector {
     private void pollLoop() {
       polling.lock();
       try {
+        condition = ""; // Meanwhile, the page may have received another node's observations.
         while (connectedBrowsers.get() > 0 && !isRetired) {
           poll();
           Thread.sleep(POLL_INTERVAL);
