@@ -11,6 +11,9 @@ const MAX_CRASH_DELAY = 700_000;
 /** The messages of a crashed node can be received this much later than a dashboard has noticed the crash. */
 const MAX_MESSAGE_DELAY = 300_000;
 
+/** The latest lines of a running node are always still on their way, but normally for less than this. */
+const MAX_LAG = 1_000_000;
+
 /** The time from the last line of a node's own trace to its next state. */
 interface Gap {
   node: string;
@@ -54,9 +57,8 @@ function gaps(lines: Line[], leader?: string): Gap[] {
     if (isGap || gap.heard.length > 0) gap.heard = [];
     if (isGap || gap.observations.length > 0) gap.observations = [];
   }
-  // The latest lines of a running node are always still on their way.
   const hasEnded = ({ node, from, observations }: Gap) =>
-    node === leader || lines.at(-1)!.t - from > MAX_SAMPLE_SKEW || observations.some(isDown);
+    node === leader || lines.at(-1)!.t - from > MAX_LAG || observations.some(isDown);
   return [...all, ...[...open.values()].filter(hasEnded)];
 }
 
