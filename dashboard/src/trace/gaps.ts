@@ -37,6 +37,7 @@ const isDown = ({ health }: Health) => health === "dead" || health === "starting
 function gaps(lines: Line[], leader?: string): Gap[] {
   const all: Gap[] = [];
   const open = new Map<string, Gap>();
+  const [latest, resumedAt] = [new Map<string, number>(), new Map<string, number>()];
   const gapOf = (node: string) => {
     if (!open.has(node)) open.set(node, { node, from: -Infinity, to: Infinity, endsWithStart: false, heard: [], observations: [] });
     return open.get(node)!;
@@ -47,7 +48,11 @@ function gaps(lines: Line[], leader?: string): Gap[] {
       gap.observations.push(line);
       continue;
     }
-    if (line.kind === "receive") gapOf(line.peer).heard.push(line.t);
+    // After a pause, a node reads messages that were sent long ago.
+    if (line.t - (latest.get(line.node) ?? line.t) > MAX_LAG) resumedAt.set(line.node, line.t);
+    latest.set(line.node, line.t);
+    const isBacklog = line.t - (resumedAt.get(line.node) ?? -Infinity) < MAX_MESSAGE_DELAY;
+    if (line.kind === "receive" && !isBacklog) gapOf(line.peer).heard.push(line.t);
     if (line.kind === "state") line.voters?.forEach(gapOf);
     const endsWithStart = line.kind === "state" && line.started === true;
     const isGap = endsWithStart || line.t - gap.from > MAX_SAMPLE_SKEW;

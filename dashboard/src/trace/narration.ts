@@ -57,7 +57,7 @@ class Narrator {
   private pending = new Map<string, Pending>();
   /** The events that are narrated only once in each term. */
   private seen = new Set<string>();
-  /** What each node has been said to do since the last fault or new term. An outage repeats the same round many times. */
+  /** What each node has been said to do since the last recovery or new term. An outage repeats the same round many times. */
   private said = new Set<string>();
 
   constructor(private lines: Line[]) {
@@ -157,7 +157,7 @@ class Narrator {
     const was = before?.health ?? "alive";
     this.healths.set(node, line);
     if (health === was && (health !== "alive" || isLate || line.links === (before?.links ?? ""))) return;
-    this.said.clear();
+    if (health === "alive") this.said.clear();
     if (health === was) {
       const text = describeNetwork(this.healths, [...new Set([...this.states.keys(), ...this.healths.keys()])]);
       if (this.template === "links") this.steps.pop();
@@ -372,6 +372,8 @@ class Narrator {
       if (this.isFirst(`${node} rejects ${term} ${index}`)) this.say(node, `{rejects|reject} the entries of ${peer}${why && `, because ${why}`}.`, [this.index]);
       return;
     }
+    // The reply waits for an fsync, during which the node may have lost its leader again.
+    if (state.role !== "follower") return;
     const stored = state.last > before.last ? entries(before.last + 1, state.last) : "";
     if (this.isFirst(`${node} follows ${term}`) && (before.leader !== peer || before.term !== term)) {
       const stores = stored && `, and {stores|store} ${stored}`;
