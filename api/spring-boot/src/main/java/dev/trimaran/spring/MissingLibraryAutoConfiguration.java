@@ -6,6 +6,7 @@ import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.handler.IgnoreTopLevelConverterNotFoundBindHandler;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
@@ -71,9 +72,13 @@ class MissingLibraryAutoConfiguration {
   static BeanFactoryPostProcessor trimaranLibraryCheck(Environment environment) {
     return factory -> {
       UnknownProperties.reject(environment);
+      // An environment variable named TRIMARAN is not a map of properties.
       Map<String, String> properties =
           Binder.get(environment)
-              .bind("trimaran", Bindable.mapOf(String.class, String.class))
+              .bind(
+                  "trimaran",
+                  Bindable.mapOf(String.class, String.class),
+                  new IgnoreTopLevelConverterNotFoundBindHandler())
               .orElse(Map.of());
       for (Library library : Library.values()) {
         if (library == Library.CACHE

@@ -63,4 +63,15 @@ class UnknownPropertiesTest {
         })
         .run(context -> assertThat(context).hasNotFailed());
   }
+
+  @Test
+  void ignoresAnEnvironmentVariableNamedLikeThePrefix() {
+    var variables =
+        new SystemEnvironmentPropertySource(
+            "systemEnvironment", Map.of("TRIMARAN", "/opt/trimaran"));
+    runner
+        .withInitializer(
+            context -> context.getEnvironment().getPropertySources().addLast(variables))
+        .run(context -> assertThat(context).hasNotFailed());
+  }
 }

@@ -14,6 +14,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.handler.IgnoreTopLevelConverterNotFoundBindHandler;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
@@ -43,7 +44,10 @@ class PostgresEventLogAutoConfiguration {
       // Spring Boot does not reject unknown names in system properties and environment variables.
       Map<String, String> properties =
           binder
-              .bind("trimaran.events", Bindable.mapOf(String.class, String.class))
+              .bind(
+                  "trimaran.events",
+                  Bindable.mapOf(String.class, String.class),
+                  new IgnoreTopLevelConverterNotFoundBindHandler())
               .orElse(Map.of());
       for (String name : properties.keySet()) {
         if (name.startsWith("postgre")) {
