@@ -98,15 +98,16 @@ as_root() {
 
 # Debian starts a server when its package is installed. A policy-rc.d that exits with 101 prevents that.
 install_packages() {
-  local policy=/usr/sbin/policy-rc.d made=
+  local policy=/usr/sbin/policy-rc.d made='' status=0
   if [ ! -e "$policy" ]; then
     printf '#!/bin/sh\nexit 101\n' | as_root tee "$policy" >/dev/null
     as_root chmod +x "$policy"
     made=yes
   fi
-  as_root apt-get update -q
-  DEBIAN_FRONTEND=noninteractive as_root apt-get install -q -y --no-install-recommends "$@"
+  as_root apt-get update -q &&
+    DEBIAN_FRONTEND=noninteractive as_root apt-get install -q -y --no-install-recommends "$@" || status=$?
   [ -z "$made" ] || as_root rm -f "$policy"
+  return $status
 }
 
 # pom_value ELEMENT: prints the text of the first such element in the root POM.

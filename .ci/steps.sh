@@ -61,6 +61,14 @@ unfinished_steps() {
   done
 }
 
+# install_for_steps INSTALLER: calls it with the name of each unfinished step. A failure fails only that step.
+install_for_steps() {
+  local name
+  for name in $(unfinished_steps "${step_names[@]}"); do
+    "$1" "$name" || step_command[$name]="echo 'FAILED: its programs cannot be installed here; try $1 $name'; exit 1"
+  done
+}
+
 # kill_leftovers NAME: kills the processes that inherited the step's environment. The nodes of `trimaran up` leave the
 # step's process group, and would slow down all later steps.
 kill_leftovers() {
