@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Sourced by the checks that run a Windows JDK 25 under Wine. .ci/install --long installs Wine.
+# Sourced by the checks that run a Windows JDK 25 under Wine. .ci/install windows installs Wine.
 
 windows_jdk=$PWD/target/programs/windows-jdk-25/Library/lib/jvm
 export WINEPREFIX=$PWD/target/programs/wine-prefix WINEDEBUG=-all LC_ALL=C.UTF-8
@@ -15,7 +15,7 @@ install_windows_jdk() {
 
 # Starts Wine's background programs, which would otherwise keep the output of the first command open.
 start_wine() {
-  [ -x /usr/lib/wine/wine64 ] || fail "run .ci/install --long first"
+  [ -x /usr/lib/wine/wine64 ] || fail "run .ci/install windows first"
   [ -e "$windows_jdk/bin/java.exe" ] || install_windows_jdk
   mkdir -p "$WINEPREFIX"
   /usr/lib/wine/wineserver -p >/dev/null 2>&1 </dev/null || true

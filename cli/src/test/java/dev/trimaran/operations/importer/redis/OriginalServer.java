@@ -37,7 +37,7 @@ final class OriginalServer implements AutoCloseable {
     /** Aborts the test if the release is not installed, except in CI, where the test fails. */
     void require() {
       String found = output(program("server"), "--version");
-      String problem = this + " is not installed; run .ci/install --long";
+      String problem = this + " is not installed; run .ci/install";
       assumeTrue(found.contains(version) || System.getenv("CI") != null, problem);
       assertThat(found).as(problem).contains(version);
     }

@@ -19,7 +19,7 @@ final class RedisProcess implements AutoCloseable {
 
   private static final Set<Program> REPORTED = ConcurrentHashMap.newKeySet();
 
-  /** The servers that the tests compare with. {@code .ci/install --long} installs all of them. */
+  /** The servers that the tests compare with. {@code .ci/install} installs all of them. */
   enum Program {
     REDIS_7("redis-server", "Redis server v=7.0."),
     REDIS_8("../../target/programs/redis-8/bin/redis-server", "Redis server v=8.8."),
@@ -63,7 +63,7 @@ final class RedisProcess implements AutoCloseable {
     if (program.isInstalled()) {
       return;
     }
-    String missing = "Not compared with " + program + "; .ci/install --long installs it";
+    String missing = "Not compared with " + program + "; .ci/install installs it";
     if (System.getenv("CI") != null) {
       throw new IllegalStateException(missing);
     }
