@@ -37,6 +37,7 @@ import dev.trimaran.learn.ring.Positions;
 import dev.trimaran.learn.ring.Ring;
 import dev.trimaran.learn.ring.Transfer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -55,6 +56,7 @@ final class RingWeeks {
 
   private static final int KEY_COUNT = 40;
   private static final int REPLICA_COUNT = 3;
+  private static final long QUINTILLION = 1_000_000_000_000_000_000L;
 
   /**
    * Fixed positions for the examples. Each key is its own position, written as a decimal number
@@ -163,10 +165,14 @@ final class RingWeeks {
     expectOwner(WRAPS, ring, 51, "a=-10");
     expectOwner(SIGNED, ring, Long.MAX_VALUE, "a=-10");
     expectOwner(SIGNED, ring, Long.MIN_VALUE, "a=-10");
-    long far = 6_000_000_000_000_000_000L;
-    ring = ringOf(attempt, "a=" + -far, "b=" + far);
-    expectOwner(SIGNED, ring, -far - 1, "a=" + -far);
-    expectOwner(SIGNED, ring, 0, "b=" + far);
+    // Differences of these positions overflow, which misplaces one in a tree and several in a list.
+    long[] far = LongStream.of(-2, 5, -8, 8, 9, -5, -6, -3).map(i -> i * QUINTILLION).toArray();
+    String[] members = new String[far.length];
+    Arrays.setAll(members, i -> (char) ('a' + i) + "=" + far[i]);
+    ring = ringOf(attempt, members);
+    for (int i = 0; i < far.length; i++) {
+      expectOwner(SIGNED, ring, far[i] - 1, members[i]);
+    }
   }
 
   private static void virtual(Attempt attempt) {
