@@ -20,7 +20,7 @@ const TOLERANCE = SECOND;
 class Claim {
   constructor(truth, replay, step) {
     const time = (i) => replay.timeline.lines[replay.steps[i].index].t;
-    Object.assign(this, { truth, t: time(step), since: step ? time(step - 1) : 0, picture: replay.picture(step, 1) });
+    Object.assign(this, { truth, t: time(step), since: step ? time(step - 1) : time(0) - TOLERANCE, picture: replay.picture(step, 1) });
   }
 
   drawn(name) {

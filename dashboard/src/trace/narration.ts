@@ -57,7 +57,7 @@ class Narrator {
   private pending = new Map<string, Pending>();
   /** The events that are narrated only once in each term. */
   private seen = new Set<string>();
-  /** What each node has been said to do since the last recovery or new term. An outage repeats the same round many times. */
+  /** The sentences since the last recovery or new term. An outage repeats one round many times, which is narrated once. */
   private said = new Set<string>();
 
   constructor(private lines: Line[]) {
